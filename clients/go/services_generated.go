@@ -1617,7 +1617,17 @@ func (s *LandingsService) Reject(ctx context.Context, sessionID string, landingI
 	return fetch[*Landing](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/landings/{landingId}/reject", path: []any{sessionID, landingID}, body: body, statuses: []int{200}, mode: modeSlow, options: options})
 }
 
-// Stop stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
+// Review lets a reviewer read the new code of a held landing. That approves no code, and the limits of rounds and cost continue. It requires the
+// same permissions as a new landing, and those of a review.
+//
+// Fails with `INVALID_STATE` unless the landing is held with the reason `unread`, and with `CONFLICT` if the files have changed since.
+//
+// `POST /api/v1/sessions/{sessionId}/landings/{landingId}/review`. Requires `session:create` and `session:write` and `session:read`.
+func (s *LandingsService) Review(ctx context.Context, sessionID string, landingID string, body LandingReview, options ...CallOption) (*Landing, error) {
+	return fetch[*Landing](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/landings/{landingId}/review", path: []any{sessionID, landingID}, body: body, statuses: []int{200}, mode: modeSlow, options: options})
+}
+
+// Stop stops a landing. Ends its tests, its repair and the review of that. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
 // until the gateway knows the result, and then becomes `landed` or `stopped`.
 //
 // If it is held with an unread repair, the session returns to the work that was approved or pushed last; see `discardId`. The repair

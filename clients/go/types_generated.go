@@ -409,7 +409,7 @@ const (
 //
 //   - `queued`: it waits for older landings of the same repository and base.
 //   - `testing`: the gateway merges the work with the base, and tests the result.
-//   - `reviewing`: it waits for a review of its session. It does not block other landings meanwhile.
+//   - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
 //   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
 //   - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
 //   - `merging`: the gateway writes the base, or the server's merge queue has the pull request.
@@ -435,7 +435,7 @@ const (
 
 // HoldReason: Reason why a landing is held.
 //
-//   - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read.
+//   - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also the reason if its reviewer has failed, or has given no valid answer.
 //   - `tests_changed`: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
 //   - `protected_files`: a repair has changed hooks, CI files, or files that select the tests.
 //   - `findings`: a review has findings that the agent cannot be asked to repair. `findings` of the landing lists them.
@@ -2149,7 +2149,7 @@ type LandingStatus struct {
 	//
 	//   - `queued`: it waits for older landings of the same repository and base.
 	//   - `testing`: the gateway merges the work with the base, and tests the result.
-	//   - `reviewing`: it waits for a review of its session. It does not block other landings meanwhile.
+	//   - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
 	//   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
 	//   - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
 	//   - `merging`: the gateway writes the base, or the server's merge queue has the pull request.
@@ -5862,7 +5862,7 @@ type Repository struct {
 // somebody else directs its reviewer, because that would direct an agent with the first person's accounts. Sessions of automations, rooms
 // and integrations get a review but no rounds, and the turns of a comparison get neither. With `maxCost`, the author needs a price too.
 type AutoReview struct {
-	// Agent that reviews.
+	// Agent that reviews. It also reads the new code in the repairs of landings.
 	AgentType string `json:"agentType"`
 	// Number of times that reproduced findings go to the author without a person. If all are fixed while rounds remain, the work is reviewed
 	// again. With 0, findings only wait for a person.
@@ -7093,7 +7093,7 @@ type Review struct {
 	Checkpoint string `json:"checkpoint"`
 	// Whether the files have changed since the review, or since its tests last ran.
 	IsOutdated bool `json:"isOutdated"`
-	// Whether the repository's `autoReview` has started it.
+	// Whether the repository's `autoReview` or a landing has started it.
 	IsAutomatic bool `json:"isAutomatic"`
 	// Command that runs the tests. Without one, all findings are unchecked.
 	TestCommand *string `json:"testCommand,omitzero"`
@@ -7309,6 +7309,9 @@ type NewLanding struct {
 	//
 	// If the token may not read the access of a commenter, the landing is held once.
 	Bots []string `json:"bots,omitzero"`
+	// Agent that reads the new code of repairs, which then lands if it finds nothing. Its cost counts towards `maxCost`. By default that of the
+	// repository's `autoReview`. Without either, new code holds the landing.
+	Reviewer *string `json:"reviewer,omitzero"`
 	// Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository.
 	CommitMessage *string `json:"commitMessage,omitzero"`
 	// Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit.
@@ -7329,7 +7332,7 @@ type Landing struct {
 	//
 	//   - `queued`: it waits for older landings of the same repository and base.
 	//   - `testing`: the gateway merges the work with the base, and tests the result.
-	//   - `reviewing`: it waits for a review of its session. It does not block other landings meanwhile.
+	//   - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
 	//   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
 	//   - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
 	//   - `merging`: the gateway writes the base, or the server's merge queue has the pull request.
@@ -7372,11 +7375,13 @@ type Landing struct {
 	Findings []LandingFinding `json:"findings,omitzero"`
 	// The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair.
 	DiscardID *string `json:"discardId,omitzero"`
+	// Agent that reads the new code of its repairs. Absent if a person has to.
+	Reviewer *string `json:"reviewer,omitzero"`
 	// Page of its pull request.
 	PullRequestURL *string `json:"pullRequestUrl,omitzero"`
 	// Number of all its repairs.
 	Repairs int64 `json:"repairs"`
-	// Tokens and cost of all its repairs. Absent if the agent has reported none.
+	// Tokens and cost of all its repairs, and of their reviews. Absent if the agents have reported none.
 	Usage *TurnUsage `json:"usage,omitzero"`
 	// Its last 100 steps, oldest first.
 	Steps []LandingStep `json:"steps" zero:"[]"`
@@ -7431,7 +7436,7 @@ type LandingFinding struct {
 type LandingStep struct {
 	// Time of the step.
 	At time.Time `json:"at"`
-	// Kind of the step. `flaky` is a failure that did not repeat. Values: `approved`, `rejected`, `passed`, `failed`, `flaky`, `repair`, `pushed`, `rerun`, `held`, `ended`.
+	// Kind of the step. `flaky` is a failure that did not repeat. Values: `approved`, `rejected`, `passed`, `failed`, `flaky`, `repair`, `review`, `pushed`, `rerun`, `held`, `ended`.
 	Kind string `json:"kind"`
 	// Description for people.
 	Text string `json:"text"`
@@ -7469,6 +7474,12 @@ type LandingApproval struct {
 type LandingRejection struct {
 	// Tells the agent what was wrong with the repair, or what to do instead.
 	Comment string `json:"comment"`
+}
+
+// LandingReview: Request body for letting a reviewer read the new code of a held landing.
+type LandingReview struct {
+	// Agent that reads it, and the new code of further repairs. By default the landing's reviewer, or else the default of `NewReview`.
+	Reviewer *string `json:"reviewer,omitzero"`
 }
 
 // FilesListParams: Parameters of `GET /api/v1/files`.

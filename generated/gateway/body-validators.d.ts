@@ -51,6 +51,7 @@ export declare const ReviewsDismiss_body: Validator;
 export declare const LandingsCreate_body: Validator;
 export declare const LandingsApprove_body: Validator;
 export declare const LandingsReject_body: Validator;
+export declare const LandingsReview_body: Validator;
 export declare const FilesSign_body: Validator;
 export declare const AgentsWrite_body: Validator;
 export declare const AgentSignInsStart_body: Validator;

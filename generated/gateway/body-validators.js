@@ -50,6 +50,7 @@ export const ReviewsDismiss_body = validate_whole_FindingsToDismiss;
 export const LandingsCreate_body = validate_whole_NewLanding;
 export const LandingsApprove_body = validate_whole_LandingApproval;
 export const LandingsReject_body = validate_whole_LandingRejection;
+export const LandingsReview_body = validate_whole_LandingReview;
 export const FilesSign_body = validate_whole_NewFileLink;
 export const AgentsWrite_body = validate_whole_NewAgent;
 export const AgentSignInsStart_body = validate_whole_AgentSignInRequest;
@@ -222,8 +223,6 @@ const schema_03ec75acade2 = {"type":"string","enum":["none","minimal","low","med
 
 const schema_07c92cbaafdd = {"type":"string","enum":["session:create","session:read","session:write","session:delete","session:delete_own","session:archive","session:steer","session:manage","host:grant","member:read","member:write","member:delete","billing:read","billing:read_own","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
 
-const schema_0b860e1e5081 = {"type":"object","properties":{"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"confirmUnread":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"way":{"$ref":"spec://protocol/#/$defs/LandingWay"},"maxRounds":{"type":"integer","minimum":0,"maximum":20,"default":3},"maxCost":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"permissions":{"type":"string","enum":["ask","allow","reject"],"default":"ask"},"stopBeforeMerge":{"type":"boolean","default":false},"allowNoChecks":{"type":"boolean","default":false},"bots":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":20},"commitMessage":{"type":"string","minLength":1,"maxLength":65536},"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"$ref":"spec://protocol/#/$defs/GithubText"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
-
 const schema_2f2c2ee70c50 = {"type":"object","properties":{"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"},"isTrusted":{"type":"boolean"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"unneededFilters":{"$ref":"spec://protocol/#/$defs/UnneededFilters"}},"required":["kind","location"]};
 
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
@@ -251,6 +250,8 @@ const schema_8a67a9fc4e37 = {"type":"string","enum":["tenant","sessions","sessio
 const schema_8aa546904c18 = {"type":"string","enum":["none","github","slack","stripe","standard"]};
 
 const schema_99f7d392414a = {"type":"object","properties":{"action":{"type":"string","enum":["wait","ask","switch"]},"to":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["action"]};
+
+const schema_9c521ca468b2 = {"type":"object","properties":{"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"confirmUnread":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"way":{"$ref":"spec://protocol/#/$defs/LandingWay"},"maxRounds":{"type":"integer","minimum":0,"maximum":20,"default":3},"maxCost":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"permissions":{"type":"string","enum":["ask","allow","reject"],"default":"ask"},"stopBeforeMerge":{"type":"boolean","default":false},"allowNoChecks":{"type":"boolean","default":false},"bots":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":20},"reviewer":{"$ref":"spec://protocol/#/$defs/AgentType"},"commitMessage":{"type":"string","minLength":1,"maxLength":65536},"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"$ref":"spec://protocol/#/$defs/GithubText"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
 
 const schema_a1c15f938a10 = {"type":"string","enum":["merge","squash","rebase","fastForward"]};
 
@@ -10115,6 +10116,49 @@ validate_whole_LandingRejection.errors = vErrors;
 return errors === 0;
 }
 
+function validate_whole_LandingReview(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.reviewer !== undefined){
+let data0 = data.reviewer;
+const _errs2 = errors;
+if(errors === _errs2){
+if(typeof data0 === "string"){
+if(!pattern_55c966bf99d2.test(data0)){
+validate_whole_LandingReview.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data0.length > 64 && func_0044e423799d(data0) > 64){
+validate_whole_LandingReview.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_whole_LandingReview.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_LandingReview.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_LandingReview.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_whole_LandingReview.errors = vErrors;
+return errors === 0;
+}
+
 function validate_whole_LimitChoice(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -14621,7 +14665,7 @@ validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",sc
 return false;
 }
 if(!(((data5 === "ask") || (data5 === "allow")) || (data5 === "reject"))){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_0b860e1e5081.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_9c521ca468b2.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;
@@ -14692,17 +14736,51 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.commitMessage !== undefined){
-let data10 = data.commitMessage;
+if(data.reviewer !== undefined){
+let data10 = data.reviewer;
 const _errs26 = errors;
-if(errors === _errs26){
+const _errs27 = errors;
+if(errors === _errs27){
 if(typeof data10 === "string"){
-if(data10.length > 65536 && func_0044e423799d(data10) > 65536){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/commitMessage",schemaPath:"#/properties/commitMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
+if(!pattern_55c966bf99d2.test(data10)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data10.length > 64 && func_0044e423799d(data10) > 64){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
 if(data10.length < 1){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs26 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.commitMessage !== undefined){
+let data11 = data.commitMessage;
+const _errs29 = errors;
+if(errors === _errs29){
+if(typeof data11 === "string"){
+if(data11.length > 65536 && func_0044e423799d(data11) > 65536){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/commitMessage",schemaPath:"#/properties/commitMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
+return false;
+}
+else {
+if(data11.length < 1){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/commitMessage",schemaPath:"#/properties/commitMessage/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14713,24 +14791,24 @@ validate_whole_NewLanding.errors = [{instancePath:instancePath+"/commitMessage",
 return false;
 }
 }
-var valid0 = _errs26 === errors;
+var valid0 = _errs29 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.title !== undefined){
-let data11 = data.title;
-const _errs28 = errors;
-const _errs29 = errors;
-if(errors === _errs29){
-if(typeof data11 === "string"){
-if(data11.length > 256 && func_0044e423799d(data11) > 256){
+let data12 = data.title;
+const _errs31 = errors;
+const _errs32 = errors;
+if(errors === _errs32){
+if(typeof data12 === "string"){
+if(data12.length > 256 && func_0044e423799d(data12) > 256){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
-if(data11.length < 1){
+if(data12.length < 1){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14741,19 +14819,19 @@ validate_whole_NewLanding.errors = [{instancePath:instancePath+"/title",schemaPa
 return false;
 }
 }
-var valid0 = _errs28 === errors;
+var valid0 = _errs31 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.body !== undefined){
-let data12 = data.body;
-const _errs31 = errors;
-const _errs32 = errors;
-if(errors === _errs32){
-if(typeof data12 === "string"){
-if(data12.length > 65536 && func_0044e423799d(data12) > 65536){
+let data13 = data.body;
+const _errs34 = errors;
+const _errs35 = errors;
+if(errors === _errs35){
+if(typeof data13 === "string"){
+if(data13.length > 65536 && func_0044e423799d(data13) > 65536){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
 return false;
 }
@@ -14763,34 +14841,35 @@ validate_whole_NewLanding.errors = [{instancePath:instancePath+"/body",schemaPat
 return false;
 }
 }
-var valid0 = _errs31 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.skipHooks !== undefined){
-const _errs34 = errors;
-if(typeof data.skipHooks !== "boolean"){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/skipHooks",schemaPath:"#/properties/skipHooks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
 var valid0 = _errs34 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
+if(data.skipHooks !== undefined){
+const _errs37 = errors;
+if(typeof data.skipHooks !== "boolean"){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/skipHooks",schemaPath:"#/properties/skipHooks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs37 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.skipSigning !== undefined){
-const _errs36 = errors;
+const _errs39 = errors;
 if(typeof data.skipSigning !== "boolean"){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/skipSigning",schemaPath:"#/properties/skipSigning/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs36 === errors;
+var valid0 = _errs39 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

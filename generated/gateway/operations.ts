@@ -139,6 +139,7 @@ import type {
   LandingId,
   LandingPage,
   LandingRejection,
+  LandingReview,
   LedgerEntryKind,
   LedgerPage,
   LimitChoice,
@@ -1809,6 +1810,25 @@ export interface LandingsRejectInput {
 }
 
 export type LandingsRejectResult = { status: 200; body: Landing };
+
+export interface LandingsReviewInput {
+  sessionId: SessionId;
+  landingId: LandingId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+  /**
+   * Together with an `Idempotency-Key`, `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with its progress if the work
+   * has not ended. The work continues without a client. Repeat the request to wait again; the SDKs do so. Other preferences have no effect.
+   */
+  prefer?: string;
+  body: LandingReview;
+}
+
+export type LandingsReviewResult = { status: 200; body: Landing };
 
 export interface LandingsStopInput {
   sessionId: SessionId;
@@ -4849,7 +4869,15 @@ export interface LandingsOperations<Call> {
   readonly reject: (input: LandingsRejectInput, call: Call) => Promise<LandingsRejectResult>;
 
   /**
-   * Stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
+   * Lets a reviewer read the new code of a held landing. That approves no code, and the limits of rounds and cost continue. It requires the
+   * same permissions as a new landing, and those of a review.
+   *
+   * Fails with `INVALID_STATE` unless the landing is held with the reason `unread`, and with `CONFLICT` if the files have changed since.
+   */
+  readonly review: (input: LandingsReviewInput, call: Call) => Promise<LandingsReviewResult>;
+
+  /**
+   * Stops a landing. Ends its tests, its repair and the review of that. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
    * until the gateway knows the result, and then becomes `landed` or `stopped`.
    *
    * If it is held with an unread repair, the session returns to the work that was approved or pushed last; see `discardId`. The repair

@@ -127,6 +127,7 @@ export const PATHS = {
   "Landings.read": "/api/v1/sessions/{sessionId}/landings/{landingId}",
   "Landings.approve": "/api/v1/sessions/{sessionId}/landings/{landingId}/approve",
   "Landings.reject": "/api/v1/sessions/{sessionId}/landings/{landingId}/reject",
+  "Landings.review": "/api/v1/sessions/{sessionId}/landings/{landingId}/review",
   "Landings.stop": "/api/v1/sessions/{sessionId}/landings/{landingId}/stop",
   "Files.list": "/api/v1/files",
   "Files.usage": "/api/v1/files/usage",

@@ -1138,6 +1138,7 @@ export function serializeLanding(value: Landing): string {
   if (value.unread !== undefined) json += ",\"unread\":" + writeLandingUnread(value.unread);
   if (value.findings !== undefined) json += ",\"findings\":" + `[${value.findings.map(serializeLandingFinding).join(",")}]`;
   if (value.discardId !== undefined) json += ",\"discardId\":\"" + value.discardId + "\"";
+  if (value.reviewer !== undefined) json += ",\"reviewer\":" + JSON.stringify(value.reviewer);
   if (value.pullRequestUrl !== undefined) json += ",\"pullRequestUrl\":" + JSON.stringify(value.pullRequestUrl);
   if (value.usage !== undefined) json += ",\"usage\":" + serializeTurnUsage(value.usage);
   return json + "}";

@@ -2014,7 +2014,7 @@ export interface Authenticated {
  * and integrations get a review but no rounds, and the turns of a comparison get neither. With `maxCost`, the author needs a price too.
  */
 export interface AutoReview {
-  /** Agent that reviews. */
+  /** Agent that reviews. It also reads the new code in the repairs of landings. */
   agentType: AgentType;
   /**
    * Number of times that reproduced findings go to the author without a person. If all are fixed while rounds remain, the work is reviewed
@@ -5084,7 +5084,8 @@ export interface HistoryToolCall {
 
 /**
  * Reason why a landing is held.
- * - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read.
+ * - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also
+ * the reason if its reviewer has failed, or has given no valid answer.
  * - `tests_changed`: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
  * - `protected_files`: a repair has changed hooks, CI files, or files that select the tests.
  * - `findings`: a review has findings that the agent cannot be asked to repair. `findings` of the landing lists them.
@@ -6296,6 +6297,8 @@ export interface JournalData {
   "landing.approved": LandingEntry;
   /** The repair of a held landing was rejected, and the agent tries again. */
   "landing.rejected": LandingEntry;
+  /** A reviewer was chosen for the new code of a held landing, which continues. */
+  "landing.reviewer_chosen": LandingEntry;
   /** The base has the work of a landing. */
   "landing.landed": LandingEntry;
   /** A landing has left a pull request whose checks have passed. */
@@ -6651,11 +6654,13 @@ export interface Landing {
   findings?: LandingFinding[];
   /** The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair. */
   discardId?: DiscardId;
+  /** Agent that reads the new code of its repairs. Absent if a person has to. */
+  reviewer?: AgentType;
   /** Page of its pull request. */
   pullRequestUrl?: string;
   /** Number of all its repairs. */
   repairs: Count;
-  /** Tokens and cost of all its repairs. Absent if the agent has reported none. */
+  /** Tokens and cost of all its repairs, and of their reviews. Absent if the agents have reported none. */
   usage?: TurnUsage;
   /** Its last 100 steps, oldest first. */
   steps: LandingStep[];
@@ -6720,11 +6725,17 @@ export interface LandingRejection {
   comment: string;
 }
 
+/** Request body for letting a reviewer read the new code of a held landing. */
+export interface LandingReview {
+  /** Agent that reads it, and the new code of further repairs. By default the landing's reviewer, or else the default of `NewReview`. */
+  reviewer?: AgentType;
+}
+
 /**
  * State of a landing. The last three are final.
  * - `queued`: it waits for older landings of the same repository and base.
  * - `testing`: the gateway merges the work with the base, and tests the result.
- * - `reviewing`: it waits for a review of its session. It does not block other landings meanwhile.
+ * - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
  * - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
  * - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
  * - `merging`: the gateway writes the base, or the server's merge queue has the pull request.
@@ -6754,7 +6765,7 @@ export interface LandingStep {
   /** Time of the step. */
   at: Instant;
   /** Kind of the step. `flaky` is a failure that did not repeat. */
-  kind: "approved" | "rejected" | "passed" | "failed" | "flaky" | "repair" | "pushed" | "rerun" | "held" | "ended";
+  kind: "approved" | "rejected" | "passed" | "failed" | "flaky" | "repair" | "review" | "pushed" | "rerun" | "held" | "ended";
   /** Description for people. */
   text: ErrorMessage;
   /** Excerpt of the output of a failed test run. Lists of landings omit it. */
@@ -7819,6 +7830,11 @@ export interface NewLanding {
    * If the token may not read the access of a commenter, the landing is held once.
    */
   bots?: ReviewerName[];
+  /**
+   * Agent that reads the new code of repairs, which then lands if it finds nothing. Its cost counts towards `maxCost`. By default that of the
+   * repository's `autoReview`. Without either, new code holds the landing.
+   */
+  reviewer?: AgentType;
   /** Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository. */
   commitMessage?: string;
   /** Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit. */
@@ -9643,7 +9659,7 @@ export interface Review {
   checkpoint: GitObjectId;
   /** Whether the files have changed since the review, or since its tests last ran. */
   isOutdated: boolean;
-  /** Whether the repository's `autoReview` has started it. */
+  /** Whether the repository's `autoReview` or a landing has started it. */
   isAutomatic: boolean;
   /** Command that runs the tests. Without one, all findings are unchecked. */
   testCommand?: SetupCommand;

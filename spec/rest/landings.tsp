@@ -24,7 +24,7 @@ union LandingWay {
  * State of a landing. The last three are final.
  * - `queued`: it waits for older landings of the same repository and base.
  * - `testing`: the gateway merges the work with the base, and tests the result.
- * - `reviewing`: it waits for a review of its session. It does not block other landings meanwhile.
+ * - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
  * - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
  * - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
  * - `merging`: the gateway writes the base, or the server's merge queue has the pull request.
@@ -48,7 +48,8 @@ union LandingState {
 
 /**
  * Reason why a landing is held.
- * - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read.
+ * - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also
+ *   the reason if its reviewer has failed, or has given no valid answer.
  * - `tests_changed`: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
  * - `protected_files`: a repair has changed hooks, CI files, or files that select the tests.
  * - `findings`: a review has findings that the agent cannot be asked to repair. `findings` of the landing lists them.
@@ -150,6 +151,12 @@ model LandingRejection {
   comment: string;
 }
 
+/** Request body for letting a reviewer read the new code of a held landing. */
+model LandingReview {
+  /** Agent that reads it, and the new code of further repairs. By default the landing's reviewer, or else the default of `NewReview`. */
+  reviewer?: AgentType;
+}
+
 /** Request body for starting a landing. */
 model NewLanding {
   ...LandingApproval;
@@ -162,6 +169,12 @@ model NewLanding {
   confirmUnread?: GitObjectId;
 
   ...LandingOptions;
+
+  /**
+   * Agent that reads the new code of repairs, which then lands if it finds nothing. Its cost counts towards `maxCost`. By default that of the
+   * repository's `autoReview`. Without either, new code holds the landing.
+   */
+  reviewer?: AgentType;
 
   /** Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository. */
   @minLength(1)
@@ -183,7 +196,7 @@ model LandingStep {
   at: Instant;
 
   /** Kind of the step. `flaky` is a failure that did not repeat. */
-  kind: "approved" | "rejected" | "passed" | "failed" | "flaky" | "repair" | "pushed" | "rerun" | "held" | "ended";
+  kind: "approved" | "rejected" | "passed" | "failed" | "flaky" | "repair" | "review" | "pushed" | "rerun" | "held" | "ended";
 
   /** Description for people. */
   text: ErrorMessage;
@@ -253,13 +266,16 @@ model Landing {
   /** The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair. */
   discardId?: DiscardId;
 
+  /** Agent that reads the new code of its repairs. Absent if a person has to. */
+  reviewer?: AgentType;
+
   /** Page of its pull request. */
   pullRequestUrl?: string;
 
   /** Number of all its repairs. */
   repairs: Count;
 
-  /** Tokens and cost of all its repairs. Absent if the agent has reported none. */
+  /** Tokens and cost of all its repairs, and of their reviews. Absent if the agents have reported none. */
   usage?: TurnUsage;
 
   /** Its last 100 steps, oldest first. */
@@ -317,6 +333,10 @@ model LandingEntries {
   @withoutContent
   `landing.rejected`: LandingEntry;
 
+  /** A reviewer was chosen for the new code of a held landing, which continues. */
+  @withoutContent
+  `landing.reviewer_chosen`: LandingEntry;
+
   /** The base has the work of a landing. */
   @withoutContent
   `landing.landed`: LandingEntry;
@@ -355,7 +375,7 @@ interface Landings {
   @sessionScoped
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.INVALID_STATE,
-    ErrorCode.TURN_IN_PROGRESS, ErrorCode.SESSION_ARCHIVED
+    ErrorCode.TURN_IN_PROGRESS, ErrorCode.SESSION_ARCHIVED, ErrorCode.AGENT_NOT_FOUND, ErrorCode.INSUFFICIENT_CREDITS, ErrorCode.BUDGET_EXCEEDED
   )
   create(@path sessionId: SessionId, ...SlowRequest, @body body: NewLanding): Created<Landing> | InProgress | Problem;
 
@@ -415,7 +435,24 @@ interface Landings {
   reject(@path sessionId: SessionId, @path landingId: LandingId, ...SlowRequest, @body body: LandingRejection): Landing | InProgress | Problem;
 
   /**
-   * Stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
+   * Lets a reviewer read the new code of a held landing. That approves no code, and the limits of rounds and cost continue. It requires the
+   * same permissions as a new landing, and those of a review.
+   *
+   * Fails with `INVALID_STATE` unless the landing is held with the reason `unread`, and with `CONFLICT` if the files have changed since.
+   */
+  @post
+  @route("/sessions/{sessionId}/landings/{landingId}/review")
+  @permission(Permission.sessionCreate, Permission.sessionWrite, Permission.sessionRead)
+  @sessionScoped
+  @raises(
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT,
+    ErrorCode.INVALID_STATE, ErrorCode.TURN_IN_PROGRESS, ErrorCode.SESSION_ARCHIVED, ErrorCode.AGENT_NOT_FOUND,
+    ErrorCode.INSUFFICIENT_CREDITS, ErrorCode.BUDGET_EXCEEDED
+  )
+  review(@path sessionId: SessionId, @path landingId: LandingId, ...SlowRequest, @body body: LandingReview): Landing | InProgress | Problem;
+
+  /**
+   * Stops a landing. Ends its tests, its repair and the review of that. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
    * until the gateway knows the result, and then becomes `landed` or `stopped`.
    *
    * If it is held with an unread repair, the session returns to the work that was approved or pushed last; see `discardId`. The repair

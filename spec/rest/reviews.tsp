@@ -169,7 +169,7 @@ model Review {
   /** Whether the files have changed since the review, or since its tests last ran. */
   isOutdated: boolean;
 
-  /** Whether the repository's `autoReview` has started it. */
+  /** Whether the repository's `autoReview` or a landing has started it. */
   isAutomatic: boolean;
 
   /** Command that runs the tests. Without one, all findings are unchecked. */
@@ -281,7 +281,7 @@ model FindingsToDismiss {
  * and integrations get a review but no rounds, and the turns of a comparison get neither. With `maxCost`, the author needs a price too.
  */
 model AutoReview {
-  /** Agent that reviews. */
+  /** Agent that reviews. It also reads the new code in the repairs of landings. */
   agentType: AgentType;
 
   /**

@@ -109,6 +109,7 @@ export class JournalWatch {
         return this.#landingHeld(tenantId, entry);
       case "landing.approved":
       case "landing.rejected":
+      case "landing.reviewer_chosen":
       case "landing.stopped":
         return this.#holdEnded(tenantId, entry);
       case "member.removed":
@@ -192,7 +193,7 @@ export class JournalWatch {
 
   async #isDuringLanding(tenantId: string, entry: StoredEntry): Promise<boolean> {
     const last = await this.#landingEntryBefore(tenantId, entry);
-    return last?.type === "landing.created" || last?.type === "landing.approved" || last?.type === "landing.rejected";
+    return ["landing.created", "landing.approved", "landing.rejected", "landing.reviewer_chosen"].includes(last?.type ?? "");
   }
 
   async #landingEntryBefore(

@@ -3,7 +3,7 @@ import { redactSecrets } from "../../core/security/redact-secrets.ts";
 import { shortened } from "../../core/util/text.ts";
 import type { Diff } from "../../sessions/changes/diffs.ts";
 import { markGenerated } from "../../sessions/changes/generated-files.ts";
-import { decodeLines } from "../../sessions/git/git.ts";
+import { decodeLines, type Git } from "../../sessions/git/git.ts";
 import { objectOutput } from "../../sessions/git/git-cache.ts";
 
 /** Length of the excerpt, in UTF-16 code units: about 10,000 tokens. */
@@ -23,14 +23,34 @@ export function readableFiles(files: readonly ChangedFile[]): ChangedFile[] {
   return files.filter(isReadable).slice(0, MAX_FILES);
 }
 
+/** A line of a patch that stands for content elsewhere: a commit of a submodule, or a file in Git LFS. */
+const POINTER = /^[-+](Subproject commit |oid sha256:)/m;
+
+type Trees = Pick<Diff, "store" | "base" | "from"> & { readonly checkpoint: { readonly tree: string } };
+
+/** Returns the patch with every change between two trees; null if a model cannot or must not read one of them. @throws GitError */
+export async function wholeDiff(git: Git, from: string, to: string, files: readonly ChangedFile[]): Promise<string | null> {
+  const isHidden = ({ binary, path, oldPath = path }: ChangedFile) => binary || SECRET.test(path) || SECRET.test(oldPath);
+  const lines = files.reduce((sum, { additions, deletions }) => sum + additions + deletions, 0);
+  if (files.some(isHidden) || lines > MAX_FILE_LINES) return null;
+  const patch = await patchOf(git, from, to, []);
+  if (patch.length > EXCERPT_UNITS) return null;
+  const text = decodeLines(patch);
+  return /^Binary files /m.test(text) || POINTER.test(text) || redactSecrets(text) !== text ? null : text;
+}
+
 /** Returns a patch of some files that fits into a prompt. @throws GitError */
-export async function diffExcerpt({ store: { git }, base, from, checkpoint }: Diff, files: readonly ChangedFile[]): Promise<string> {
+export async function diffExcerpt({ store: { git }, base, from, checkpoint }: Trees, files: readonly ChangedFile[]): Promise<string> {
   const readable = readableFiles(await markGenerated(git, base, files));
   const paths = readable.flatMap(({ path, oldPath }) => (oldPath === undefined ? path : [path, oldPath]));
-  if (paths.length === 0) return "";
+  return paths.length === 0 ? "" : sharedExcerpt(await patchOf(git, from, checkpoint.tree, paths));
+}
+
+/** @param paths empty for all files */
+function patchOf(git: Git, from: string, to: string, paths: readonly string[]): Promise<Buffer> {
   const settings = ["--literal-pathspecs", "-c", `core.bigFileThreshold=${MAX_FILE_SIZE}`, "-c", "core.quotePath=false"];
-  const args = ["diff-tree", "-r", "--patch", "--unified=2", "--no-ext-diff", "--no-textconv", "--find-renames", from, checkpoint.tree];
-  return sharedExcerpt(await objectOutput(git, [...settings, ...args, "--", ...paths], [from, checkpoint.tree]));
+  const args = ["diff-tree", "-r", "--patch", "--unified=2", "--no-ext-diff", "--no-textconv", "--find-renames", from, to];
+  return objectOutput(git, [...settings, ...args, "--ignore-submodules=none", "--", ...paths], [from, to]);
 }
 
 /** Shortens the largest files of a patch until it fits, and removes what looks like a secret. Pure. */

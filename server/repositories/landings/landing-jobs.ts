@@ -109,7 +109,7 @@ function stepHandlers(parts: LandingParts, work: StepWork): Pick<JobDefinition<S
 
 /** The delay grows with the time for which nothing has changed. */
 function retryDelay({ phase, waiting, pushed, updatedAt }: StoredLanding, now: number): number {
-  const most = phase === "await_review" ? MAX_REVIEW_DELAY_MS : MAX_DELAY_MS;
+  const most = phase === "await_review" || phase === "review" ? MAX_REVIEW_DELAY_MS : MAX_DELAY_MS;
   const least = phase === "watch" || pushed?.usesQueue ? SETTLE_MS : MIN_DELAY_MS;
   return Math.round(Math.min(Math.max((now - (waiting?.since ?? updatedAt)) / 5, least), most));
 }

@@ -3,7 +3,7 @@ import type { HoldReason, LandingFinding, LandingStep, TurnUsage } from "../../.
 import { toMicros } from "../../billing/credits.ts";
 import { safeMessage, truncate } from "../../core/security/error-message.ts";
 import { isoTime } from "../../core/util/text.ts";
-import { costOf } from "../../sessions/api/background/turn-outcome.ts";
+import { addUsage, costOf } from "../../sessions/api/background/turn-outcome.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
 import {
   type Approval,
@@ -21,38 +21,50 @@ import {
 
 export type Note = Omit<LandingStep, "at">;
 
+/** Facts that any event can add to a landing. */
+interface Facts {
+  readonly notes?: readonly Note[];
+  /** Replaces the known findings. */
+  readonly findings?: readonly LandingFinding[];
+  /** Usage of a review that has ended with the event. */
+  readonly addedUsage?: TurnUsage | undefined;
+}
+
 /** The result of a step, or the request of a person. */
-export type LandingEvent = { readonly notes?: readonly Note[]; readonly findings?: readonly LandingFinding[] } & (
-  | { readonly type: "approved"; readonly approval: Approval }
-  | {
-      readonly type: "rejected";
-      readonly requester: Approval["requester"];
-      readonly comment: string;
-      readonly discardId?: string | undefined;
-    }
-  | { readonly type: "admitted" }
-  | { readonly type: "prepared"; readonly candidate: Candidate; readonly conflicts: readonly string[]; readonly areCommitted?: true }
-  | { readonly type: "review_running" }
-  | { readonly type: "review_ended" }
-  | { readonly type: "findings_read" }
-  | { readonly type: "tests_passed" }
-  | { readonly type: "needs_repair"; readonly repair: Repair }
-  | { readonly type: "repair_paused"; readonly message: string | undefined }
-  | { readonly type: "spent"; readonly usage: TurnUsage | undefined; readonly answer?: string }
-  | { readonly type: "counted"; readonly cost: number }
-  | { readonly type: "repaired"; readonly work: Work; readonly tree: string }
-  | { readonly type: "pushed"; readonly work: Work; readonly url: string }
-  | { readonly type: "checks_restarted"; readonly names: readonly string[] }
-  | { readonly type: "checks_passed"; readonly usesQueue: boolean }
-  | { readonly type: "checks_changed" }
-  | { readonly type: "base_moved"; readonly needsPush?: boolean }
-  | { readonly type: "sending" }
-  | { readonly type: "merged"; readonly commit?: string | undefined; readonly message?: string | undefined }
-  | { readonly type: "waiting"; readonly message: string; readonly key?: string; readonly limit?: WaitLimit }
-  | { readonly type: "held"; readonly reason: HoldReason; readonly message: string }
-  | { readonly type: "stop_requested"; readonly message: string; readonly stopsTurn: boolean; readonly discardId?: string | undefined }
-  | { readonly type: "abandoned"; readonly message: string }
-);
+export type LandingEvent = Facts &
+  (
+    | { readonly type: "approved"; readonly approval: Approval }
+    | {
+        readonly type: "rejected";
+        readonly requester: Approval["requester"];
+        readonly comment: string;
+        readonly discardId?: string | undefined;
+      }
+    | { readonly type: "admitted" }
+    | { readonly type: "prepared"; readonly candidate: Candidate; readonly conflicts: readonly string[]; readonly areCommitted?: true }
+    | { readonly type: "review_running" }
+    | { readonly type: "review_ended" }
+    | { readonly type: "findings_read" }
+    | { readonly type: "reviewer_chosen"; readonly reviewer: string; readonly requester: Approval["requester"] }
+    | { readonly type: "review_passed" }
+    | { readonly type: "tests_passed" }
+    | { readonly type: "needs_repair"; readonly repair: Repair }
+    | { readonly type: "repair_paused"; readonly message: string | undefined }
+    | { readonly type: "spent"; readonly usage: TurnUsage | undefined; readonly answer?: string }
+    | { readonly type: "counted"; readonly cost: number }
+    | { readonly type: "repaired"; readonly work: Work; readonly tree: string }
+    | { readonly type: "pushed"; readonly work: Work; readonly url: string }
+    | { readonly type: "checks_restarted"; readonly names: readonly string[] }
+    | { readonly type: "checks_passed"; readonly usesQueue: boolean }
+    | { readonly type: "checks_changed" }
+    | { readonly type: "base_moved"; readonly needsPush?: boolean }
+    | { readonly type: "sending" }
+    | { readonly type: "merged"; readonly commit?: string | undefined; readonly message?: string | undefined }
+    | { readonly type: "waiting"; readonly message: string; readonly key?: string; readonly limit?: WaitLimit }
+    | { readonly type: "held"; readonly reason: HoldReason; readonly message: string }
+    | { readonly type: "stop_requested"; readonly message: string; readonly stopsTurn: boolean; readonly discardId?: string | undefined }
+    | { readonly type: "abandoned"; readonly message: string }
+  );
 
 /** The time after which an unchanged wait becomes a hold. */
 export interface WaitLimit {
@@ -60,7 +72,7 @@ export interface WaitLimit {
   readonly reason: HoldReason;
 }
 
-const WORKING: readonly Phase[] = ["await_review", "prepare", "test", "repair", "push", "watch", "merge"];
+const WORKING: readonly Phase[] = ["await_review", "review", "prepare", "test", "repair", "push", "watch", "merge"];
 
 /** The phases in which an event has an effect. Those that are not listed apply in all of `WORKING`. */
 const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
@@ -69,8 +81,10 @@ const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
   admitted: ["queue"],
   prepared: ["prepare"],
   review_ended: ["await_review"],
+  reviewer_chosen: ["held"],
+  review_passed: ["review"],
   tests_passed: ["test"],
-  needs_repair: ["test", "watch"],
+  needs_repair: ["review", "test", "watch"],
   repair_paused: ["repair"],
   spent: ["repair", "stopped"],
   counted: ["repair", "stopped"],
@@ -120,11 +134,12 @@ export function advance(before: StoredLanding, event: LandingEvent, now: number)
   const landing = { ...structuredClone(before), updatedAt: now };
   for (const each of event.notes ?? []) note(landing, each);
   if (event.findings !== undefined) landing.findings = event.findings;
+  if (event.addedUsage !== undefined) landing.usage = landing.usage ? addUsage(landing.usage, event.addedUsage) : event.addedUsage;
   apply(landing, event);
   return landing;
 }
 
-/** Returns the millionths of a credit that all repairs may cost together. */
+/** Returns the millionths of a credit that all repairs and their reviews may cost together. */
 export function costLimit({ options: { maxCost }, earlierCost }: StoredLanding): number {
   return maxCost === undefined ? Number.POSITIVE_INFINITY : earlierCost + toMicros(maxCost);
 }
@@ -151,6 +166,14 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       enter(landing, "await_review", "A review of the session is running.");
       break;
     case "review_ended":
+      restart(landing);
+      break;
+    case "reviewer_chosen":
+      chooseReviewer(landing, event);
+      break;
+    case "review_passed":
+      landing.cleared = landing.work.head;
+      candidateOf(landing).unread = undefined;
       restart(landing);
       break;
     case "findings_read":
@@ -283,6 +306,7 @@ function proceed(landing: StoredLanding): void {
   const { tree, unread } = candidateOf(landing);
   const isPushed = pushed?.commit === work.head && pushed.result !== "outdated";
   if (approval.tests.command !== null && testedTree !== tree) enter(landing, "test", `Running ${approval.tests.command}`);
+  else if (unread !== undefined && landing.options.reviewer !== undefined) beginReview(landing);
   else if (unread !== undefined)
     hold(landing, "unread", `The repair has changes that nobody has read, in ${abbreviatedPaths(unread.paths)}.`);
   else if (!isCleared(landing)) restart(landing);
@@ -291,6 +315,18 @@ function proceed(landing: StoredLanding): void {
   // Without a test command, only the checks can test a new merge.
   else if (!isPushed || (testedTree !== tree && pushed.tree !== tree)) enter(landing, "push");
   else enter(landing, pushed.result === "passed" ? "merge" : "watch");
+}
+
+/** The reviewer works for the person who has chosen it. */
+function chooseReviewer(landing: StoredLanding, { reviewer, requester }: LandingEvent & { type: "reviewer_chosen" }): void {
+  Object.assign(landing, { options: { ...landing.options, reviewer }, approval: { ...landing.approval, requester } });
+  note(landing, { kind: "review", text: `${reviewer} is chosen to read the new code.` });
+  restart(landing);
+}
+
+function beginReview(landing: StoredLanding): void {
+  if (costOf(landing.usage) >= costLimit(landing)) hold(landing, "limit", "The cost limit is reached, so nobody has read the new code.");
+  else enter(landing, "review", "A reviewer reads the new code.");
 }
 
 /** A pass does not count while the test of a finding has not run. */

@@ -163,7 +163,8 @@ function entriesOf(before: StoredLanding | null, after: StoredLanding, actor: Ac
   const { id: landingId, sessionId, phase, reason, approval } = after;
   const isResult = phase === "held" || phase === "landed" || phase === "ready" || phase === "stopped";
   if (!isResult && before !== null && before.phase !== "held") return [];
-  const decision = after.steps.at(-1)?.kind === "rejected" ? "rejected" : "approved";
+  const kind = after.steps.at(-1)?.kind;
+  const decision = kind === "rejected" ? kind : kind === "review" ? "reviewer_chosen" : "approved";
   const type = `landing.${isResult ? phase : before === null ? "created" : decision}` as const;
   const audited = (landing: StoredLanding) => ({
     state: statusOf(landing).state,

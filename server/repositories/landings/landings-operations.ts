@@ -46,6 +46,10 @@ export class LandingsOperations implements rest.LandingsOperations<SessionCall> 
     return responseFor(await this.#landings.reject(call, landingId, body.comment, causeOf(call)));
   }
 
+  async review({ landingId, body }: rest.LandingsReviewInput, call: SessionCall) {
+    return responseFor(await this.#landings.review(call, landingId, body.reviewer, causeOf(call)));
+  }
+
   async stop({ landingId }: rest.LandingsStopInput, call: SessionCall) {
     return responseFor(await this.#landings.stop(call, landingId, causeOf(call)));
   }

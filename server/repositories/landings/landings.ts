@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { LandingWay } from "../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { found } from "../../core/request/resource.ts";
+import { omitUndefined } from "../../core/util/objects.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { memberCall, requesterOf } from "../../sessions/api/background/member-call.ts";
 import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
@@ -70,7 +71,8 @@ export class Landings {
       const open = way === "pull_request" && pullRequest?.state === "open" ? pullRequest : null;
       const { commitMessage } = chosen;
       const texts = commitMessage === undefined ? await this.#draft(call, way === "pull_request" && open === null) : { commitMessage };
-      const [base, options] = [open?.base ?? source?.ref ?? "", { ...texts, ...chosen }];
+      const reviewer = await this.#reviewerFor(call, request);
+      const [base, options] = [open?.base ?? source?.ref ?? "", { ...texts, ...chosen, ...omitUndefined({ reviewer }) }];
       const terms = { id: randomUUID(), repositoryId: source?.repositoryId ?? "", way, base, options };
       const approval = await this.#approvalOf(call, terms, async (workspace, own) => {
         await expectRepairsRead(this.#parts, call, workspace, latest, confirmUnread);
@@ -109,6 +111,25 @@ export class Landings {
       const key = { tenantId: call.membership.tenantId, landingId, step: before.step };
       const after = await this.#parts.store.apply(key, { type: "rejected", requester, comment, discardId }, cause);
       if (after === null) throw noRepair;
+      return after;
+    });
+  }
+
+  review(call: SessionCall, landingId: string, wanted: string | undefined, cause: Cause): Promise<StoredLanding> {
+    const { store, reviews } = this.#parts;
+    return this.#approving(call.session, async () => {
+      const before = await this.find(call, landingId);
+      const notUnread = new GatewayError("INVALID_STATE", "The landing is not held for new code, so a reviewer cannot continue it.");
+      if (before.reason !== "unread") throw notUnread;
+      const requester = await this.#admit(call, before);
+      const reviewer = await reviews.admitReviewer(call, wanted ?? before.options.reviewer, before.options.maxCost);
+      await call.session.scope.admit(call);
+      const { work } = await new LandingWorkspace(this.#parts, call.session, before).read();
+      if (work.head !== before.work.head || work.files !== before.work.files)
+        throw new GatewayError("CONFLICT", "The files have changed since the landing was held. Read and approve them yourself.");
+      const key = { tenantId: call.membership.tenantId, landingId, step: before.step };
+      const after = await store.apply(key, { type: "reviewer_chosen", reviewer, requester }, cause);
+      if (after === null) throw notUnread;
       return after;
     });
   }
@@ -178,6 +199,13 @@ export class Landings {
       if (!(error instanceof GatewayError)) throw error;
       return { message: `The repair stays, and the next landing asks about it. ${error.message}` };
     }
+  }
+
+  /** The repository's reviewer is not checked, because most landings never need it. */
+  async #reviewerFor(call: SessionCall, { reviewer, maxCost }: LandingRequest): Promise<string | undefined> {
+    const { reviews, repositories } = this.#parts;
+    if (reviewer !== undefined) return reviews.admitReviewer(call, reviewer, maxCost);
+    return (await repositories.read(call.membership.tenantId, call.session.record.source?.repositoryId ?? ""))?.autoReview?.agentType;
   }
 
   async #wayFor(call: SessionCall, request: LandingRequest): Promise<LandingWay> {

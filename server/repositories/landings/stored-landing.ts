@@ -31,6 +31,7 @@ const STATES = {
   prepare: "testing",
   test: "testing",
   repair: "repairing",
+  review: "reviewing",
   push: "checking",
   watch: "checking",
   merge: "merging",
@@ -206,7 +207,7 @@ export function presentLanding(landing: StoredLanding): Landing {
   return {
     ...statusOf(landing),
     ...{ sessionId, repositoryId, subject: commitSubject(landing.options.commitMessage), way, base, repairs },
-    ...omitUndefined({ commit, pullRequestUrl, usage, discardId: landing.discardId }),
+    ...omitUndefined({ reviewer: landing.options.reviewer, commit, pullRequestUrl, usage, discardId: landing.discardId }),
     ...(phase === "landed" && candidate?.approvedTree && { repaired: { from: candidate.approvedTree, to: candidate.tree } }),
     ...(unread && { unread: { from: unread.from, to: unread.to, tree: landing.work.files } }),
     ...(landing.findings?.length && { findings: [...landing.findings] }),

@@ -138,7 +138,7 @@ export function aboutReview({ id, sessionId }: StoredReview) {
   return { subject: `sessions/${sessionId}`, data: { reviewId: id } };
 }
 
-/** Returns the journal entry of a change that a person has made. */
+/** Returns the journal entry of a change that was requested. */
 export function changeEntry(actor: Actor, type: ReviewChange, before: StoredReview, after: StoredReview): Statement {
   const audited = ({ state, findings }: StoredReview) => ({
     state,

@@ -7,7 +7,7 @@ import { toMicros } from "../../billing/credits.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { journalEntry } from "../../core/storage/journal-entry.ts";
+import { type Actor, BY_GATEWAY, journalEntry } from "../../core/storage/journal-entry.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { requesterOf } from "../../sessions/api/background/member-call.ts";
@@ -28,8 +28,8 @@ import { checkCredits } from "../jobs/turn-credits.ts";
 import type { RepositoryStore } from "../remotes/repository-store.ts";
 import type { TestRuns } from "../test-runs/test-runs-module.ts";
 import { readTestSettings } from "../test-runs/test-settings.ts";
-import { type AlsoStore, aboutReview, changeEntry, type ReviewStore } from "./review-store.ts";
-import { descriptionSection, FIX_INTRODUCTION, reviewPrompt } from "./review-texts.ts";
+import { type AlsoStore, aboutReview, changeEntry, type ReviewChange, type ReviewStore } from "./review-store.ts";
+import { descriptionSection, FIX_INTRODUCTION, type ReviewMaterial, reviewPrompt } from "./review-texts.ts";
 import { type Allowance, forgetRewound, interrupt, isRewound, presentReview, type ReviewKey, type StoredReview } from "./stored-review.ts";
 
 /** Services that the endpoints and jobs of reviews share. */
@@ -43,12 +43,20 @@ export interface ReviewParts extends JobParts, TestRuns, Pick<ModuleContext, "co
   readonly checker: Pick<OutputChecker, "check">;
 }
 
+/** The part of a session's work that a landing lets a reviewer read. */
+export interface WorkPart extends Required<Pick<ReviewMaterial, "files" | "diff" | "base" | "approved" | "causes">> {
+  readonly landingId: string;
+  /** The files of the session. */
+  readonly checkpoint: string;
+}
+
 /** A review as a client or the gateway asks for it. */
 interface ReviewRequest extends NewReview {
   readonly id?: string;
   /** Replaces the prompts of the session. */
   readonly task?: string;
-  /** Present if the repository asks for the review. One that cannot start is then stored as failed, because nobody gets the error. */
+  readonly part?: WorkPart;
+  /** Present if the gateway asks for the review. One that cannot start is then stored as failed, because nobody gets the error. */
   readonly allowance?: Allowance;
 }
 
@@ -108,11 +116,12 @@ export class Reviews {
       });
       await sessions.forker.whenCloned(call);
       const { files, ...work } = await reportingGitErrors(() => this.#readWork(call, request, true));
-      if (files.length === 0) return null;
+      if (files.length === 0 && request.part === undefined) return null;
       await session.workspace.storeFolder();
       const review: StoredReview = {
         ...{ id, sessionId: session.record.id, ...terms, ...work, state: "reviewing", step: 1, due: [], findings: [] },
         restrictions: restrictionsFor(session.record),
+        ...omitUndefined({ landingId: request.part?.landingId }),
         isAutomatic: allowance !== undefined,
         requester: { ...requesterOf(membership), isAutomatic: call.isAutomatic || membership.key !== null },
         ...{ createdBy: membership.userId, createdAt: now(), updatedAt: now(), version: 1 },
@@ -122,6 +131,20 @@ export class Reviews {
       await store.insert(membership.tenantId, review, [entry, ...also(review)]);
       return review;
     });
+  }
+
+  /** Returns the agent that would review for the caller. @throws GatewayError if its review would be rejected */
+  async admitReviewer(call: SessionCall, wanted: string | undefined, maxCost: string | undefined): Promise<string> {
+    const agentType = wanted ?? (await this.#defaultReviewer(call));
+    const allowance = { rounds: 0, ...(maxCost !== undefined && { cost: toMicros(maxCost) }) };
+    await this.#check(call, { agentType, permissions: await this.#defaultPermissions(call), allowance });
+    return agentType;
+  }
+
+  /** Stops the review that a landing has started, if it is running. */
+  async stopFor({ log: { tenantId, id } }: SessionRuntime, landingId: string): Promise<void> {
+    const review = (await this.#parts.store.list(tenantId, id)).find((each) => each.landingId === landingId);
+    if (review !== undefined) await this.#change({ tenantId, reviewId: review.id }, BY_GATEWAY, "review.stopped", interrupt);
   }
 
   /** Runs a function that begins a step. @throws GatewayError INVALID_STATE if a review of the session is running */
@@ -170,12 +193,9 @@ export class Reviews {
     findings: readonly { reviewId: string; number: number }[],
   ): Promise<void> {
     for (const [reviewId, named] of Map.groupBy(findings, (finding) => finding.reviewId)) {
-      let before: StoredReview;
-      const edit = (review: StoredReview) => {
-        before = structuredClone(review);
+      await this.#change({ tenantId, reviewId }, actor, "review.changed", (review) => {
         for (const finding of review.findings) if (named.some(({ number }) => number === finding.number)) finding.isDismissed = true;
-      };
-      await this.#parts.store.change({ tenantId, reviewId }, edit, (after) => [changeEntry(actor, "review.changed", before, after)]);
+      });
     }
   }
 
@@ -186,6 +206,11 @@ export class Reviews {
       .flatMap((review) => presentReview(review, false).findings.filter(({ proof }) => proof === "reproduced"));
     // Of a repeated finding, the newest state counts.
     return descriptionSection([...new Map(findings.map((finding) => [`${finding.path}\n${finding.claim}`, finding])).values()]);
+  }
+
+  async #change(key: ReviewKey, actor: Actor, type: ReviewChange, edit: (review: StoredReview) => void): Promise<void> {
+    const before = await this.read(key);
+    if (before !== null) await this.#parts.store.change(key, edit, (after) => [changeEntry(actor, type, before, after)]);
   }
 
   /** Rejects a review whose fork or turn would be rejected. */
@@ -238,31 +263,38 @@ export class Reviews {
 
   /** @param mayFetch whether the base is fetched first */
   async #readWork(call: SessionCall, request: ReviewRequest, mayFetch: boolean, isTaken = true) {
-    const { diffs, repositories, store, storage, sessions } = this.#parts;
+    const { repositories, store, storage, sessions } = this.#parts;
     const { session } = call;
     const { tenantId, userId } = call.membership;
     const { id, source } = session.record;
-    const diff = await diffs.ofBranch(tenantId, session, "branch", mayFetch, isTaken);
-    if (diff.failure !== undefined) throw diff.failure;
+    const { checkpoint, ...change } = request.part ?? (await this.#readBranch(call, mayFetch, isTaken));
     await session.log.whenPersisted();
-    const [changed, personal, tests, earlier, prompts] = await Promise.all([
-      changedFiles(diff.store.git, diff.from, diff.checkpoint.tree),
-      diffs.personalFiles(session, diff),
+    const [tests, earlier, prompts] = await Promise.all([
       readTestSettings(repositories, tenantId, source?.repositoryId),
       store.list(tenantId, id),
       request.task === undefined ? upToDateQuery(storage, id).then(readPrompts) : [request.task],
     ]);
-    const files = changed.filter(({ path }) => (personal.uncommitted.get(path) ?? "edited") === "edited");
     // The reviewer of one's own work has one's accounts, so it gets no claims that somebody else could have dictated.
     const isOwnWork = await sessions.forker.isOwnWork(call);
     const quoted = earlier.filter(({ createdBy, isDirectedByOthers }) => !isOwnWork || (createdBy === userId && !isDirectedByOthers));
     const prompt = reviewPrompt({
-      ...{ files, tests, base: diff.from, note: request.text },
+      ...{ ...change, tests, note: request.text },
       task: prompts.filter((text) => !text.startsWith(FIX_INTRODUCTION)),
-      diff: await diffExcerpt(diff, files),
       dismissed: quoted.flatMap(({ findings }) => findings.filter(({ isDismissed }) => isDismissed)),
     });
-    return { files, prompt, tests, base: diff.from, work: { checkpoint: diff.checkpoint.id, seq: session.log.committedSeq } };
+    return { files: change.files, prompt, tests, base: change.base, work: { checkpoint, seq: session.log.committedSeq } };
+  }
+
+  async #readBranch({ session, membership }: SessionCall, mayFetch: boolean, isTaken: boolean) {
+    const { diffs } = this.#parts;
+    const diff = await diffs.ofBranch(membership.tenantId, session, "branch", mayFetch, isTaken);
+    if (diff.failure !== undefined) throw diff.failure;
+    const [changed, personal] = await Promise.all([
+      changedFiles(diff.store.git, diff.from, diff.checkpoint.tree),
+      diffs.personalFiles(session, diff),
+    ]);
+    const files = changed.filter(({ path }) => (personal.uncommitted.get(path) ?? "edited") === "edited");
+    return { files, diff: await diffExcerpt(diff, files), base: diff.from, checkpoint: diff.checkpoint.id };
   }
 }
 

@@ -57,6 +57,8 @@ export interface StoredReview
   /** Restrictions of the reviewer and of the test runs. */
   readonly restrictions: SessionRestrictions;
   readonly work: WorkVersion;
+  /** The landing whose unread code it reads, instead of the whole work. */
+  readonly landingId?: string;
   /** Tree before the work. */
   readonly base: string;
   readonly tests: TestSettings;

@@ -32,6 +32,7 @@ const NEED_WORKER = new Set<string>([
   "SessionTests",
   "Landings.create",
   "Landings.approve",
+  "Landings.review",
   "Landings.reject",
   "list_files",
   "read_file",

@@ -13,6 +13,8 @@ import { landingResult, landingsResult } from "./report.ts";
 
 const APPROVAL = { ...TREE_OPTION, "no-wait": { about: "do not wait for the result" } } as const;
 
+const REVIEWER = { value: "AGENT", about: "agent that reads the new code of repairs for you (default: the repository's)" } as const;
+
 const LIST = command({
   name: "landings list",
   about: "list the landings, newest first",
@@ -40,7 +42,8 @@ export const COMMANDS = [
         choices: ["folder", "remote", "pull-request", "pull_request"],
       },
       rounds: { value: "N", about: "maximum number of repairs for each session; may be 0 (default: 3)" },
-      "max-cost": { value: "CREDITS", about: "credits that the repairs of each session may cost" },
+      "max-cost": { value: "CREDITS", about: "credits that the repairs of each session and their reviews may cost" },
+      reviewer: REVIEWER,
       permissions: { value: "ANSWER", about: "ask, allow or reject, during repairs (default: ask)", choices: ["ask", "allow", "reject"] },
       message: { short: "m", value: "TEXT", about: "message of the commit (default: the agent's, or the session's name)" },
       title: { value: "TEXT", about: "title of the pull request" },
@@ -68,6 +71,7 @@ export const COMMANDS = [
         ...{ way: way?.replace("-", "_"), maxCost, permissions, commitMessage, title, body, tree, confirmUnread, ...skippedSteps(options) },
         ...(rounds !== undefined && { maxRounds: Number(rounds) }),
         ...(bot.length > 0 && { bots: bot }),
+        reviewer: options.reviewer,
         stopBeforeMerge: options["stop-before-merge"],
         allowNoChecks: options["allow-no-checks"],
       } as NewLanding;
@@ -109,6 +113,22 @@ export const COMMANDS = [
     },
   }),
   command({
+    name: "landings review",
+    about: "let a reviewer read the new code of a held landing, which lands if it finds nothing",
+    example: "diminuendo landings review $ID --reviewer codex",
+    arguments: [SESSION],
+    options: {
+      reviewer: { value: "AGENT", about: "agent that reads it (default: the landing's, the repository's, or another one than the author)" },
+      "no-wait": APPROVAL["no-wait"],
+    },
+    confirmsDefault: true,
+    run({ args, options: { reviewer, "no-wait": detaches }, rest, gateway }) {
+      const review = async (id: string) =>
+        rest.landings.review({ ...(await latest(rest, id)), body: reviewer === undefined ? {} : { reviewer } });
+      return startAndFollow({ rest, gateway }, args, review, !detaches);
+    },
+  }),
+  command({
     name: "landings stop",
     about: "stop the landing of a session, and undo a held repair that nobody has read",
     details: "It exits with 1 if the work has landed already, and with 5 if the merge was sent and its result is not known yet.",
@@ -125,7 +145,7 @@ export const COMMANDS = [
   {
     ...LIST,
     name: "landings",
-    about: "list the landings; see also landings show, approve, reject and stop",
+    about: "list the landings; see also landings show, approve, review, reject and stop",
     example: "diminuendo landings",
   },
 ];

@@ -57,8 +57,9 @@ export async function landingResult(rest: RestClient, landing: Landing): Promise
       : "";
     const text = `${history}\n\nChanges since the approval:\n${markers}${marked(patch).trimEnd() || "None."}`;
     const id = shortId(sessionId);
+    const review = landing.reason === "unread" ? `\nLet a reviewer read it with: diminuendo landings review ${id} --reviewer AGENT` : "";
     const reject = landing.round > 0 ? `\nLet the agent try again with: diminuendo landings reject ${id} COMMENT` : "";
-    const footer = `\nContinue with: diminuendo landings approve ${id} --tree ${to}${reject}\nOr stop with: diminuendo landings stop ${id}`;
+    const footer = `\nContinue with: diminuendo landings approve ${id} --tree ${to}${review}${reject}\nOr stop with: diminuendo landings stop ${id}`;
     return { json: { ...landing, tree: to, patch }, text, ...(state === "held" && { footer }) };
   } catch (error) {
     return { json: landing, text: history, warning: harmless(`The changes cannot be read. ${(error as Error).message}`) };

@@ -16,11 +16,13 @@ import { Problem, useAction } from "../ui/form.tsx";
 import { LandingFindings } from "./landing-findings.tsx";
 import { dismissed, shownFiles, useLanding } from "./landing-state.ts";
 import { RejectDialog } from "./reject-dialog.tsx";
+import { ReviewerDialog } from "./reviewer-dialog.tsx";
 
 /** The row of a session's header with the step of its landing, the reason, and the decisions. */
 export function LandingBar({ session, landing }: { session: Session; landing: LandingStatus }): JSX.Element | null {
   const { run, isBusy, problem } = useAction();
   const [showsSteps, setShowsSteps] = useState(false);
+  const [choosesReviewer, setChoosesReviewer] = useState(false);
   const { value: details } = useLanding(session, ["testing", "held", "ready", "landed"].includes(landing.state));
   const [isRejecting, setRejecting] = useState(false);
   if (dismissed.all.value.has(landing.id)) return null;
@@ -48,6 +50,9 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
           {files === null ? "Review the changes" : "Approve and continue"}
         </Button>
       )}
+      {landing.reason === "unread" && mayChange(session) && may("session:create") && (
+        <Button onClick={() => setChoosesReviewer(true)}>Ask a reviewer</Button>
+      )}
       {state === "held" && landing.round > 0 && mayChange(session) && <Button onClick={() => setRejecting(true)}>Reject</Button>}
       <Button onClick={() => setShowsSteps(true)}>Steps</Button>
       {isOpenLanding(landing) && may("session:write") && <Button onClick={() => run(() => rest.landings.stop(key))}>Stop</Button>}
@@ -55,6 +60,7 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
       {details?.findings && <LandingFindings landing={details} />}
       <Problem message={problem} />
       {isRejecting && state === "held" && <RejectDialog {...key} onClose={() => setRejecting(false)} />}
+      {choosesReviewer && details?.reason === "unread" && <ReviewerDialog landing={details} onClose={() => setChoosesReviewer(false)} />}
       {showsSteps && <StepsDialog session={session} onClose={() => setShowsSteps(false)} />}
     </div>
   );

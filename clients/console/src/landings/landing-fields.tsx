@@ -1,8 +1,10 @@
 import type { JSX } from "preact";
+import { useState } from "preact/hooks";
 import type { DeliveryWays, LandingWay, NewLanding, Session } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { agents } from "../gateway/agents.ts";
 import { may } from "../gateway/client.ts";
+import { agentChoices } from "../shell/features-in-use.ts";
 import { Choice, FieldRow } from "../ui/fields.tsx";
 import { Checkbox, Field } from "../ui/form.tsx";
 
@@ -17,7 +19,7 @@ export function landingWaysOf({ pullRequest }: Session, { ways, landingWays = []
 
 /** Returns the request for the values of a form with `LandingFields`. Pure. */
 export function landingOf(way: LandingWay, values: Partial<Record<string, string>>): NewLanding {
-  const { message, title, body, maxRounds, maxCost, allow, stopBeforeMerge, allowNoChecks, bots } = values;
+  const { message, title, body, maxRounds, maxCost, allow, stopBeforeMerge, allowNoChecks, bots, reviewer } = values;
   return {
     way,
     maxRounds: Number(maxRounds),
@@ -27,6 +29,7 @@ export function landingOf(way: LandingWay, values: Partial<Record<string, string
     ...(message && { commitMessage: message }),
     ...(title && { title, body: body ?? "" }),
     ...(maxCost && { maxCost }),
+    ...(reviewer && { reviewer }),
     ...(bots && { bots: bots.match(/[^\s,@]+/g) ?? [] }),
   };
 }
@@ -44,6 +47,7 @@ interface LandingFieldsProps {
 /** The way and the limits of a landing. */
 export function LandingFields({ way, ways, hasTests, sessions, preset = {}, onWay }: LandingFieldsProps): JSX.Element {
   const { maxRounds = 3, maxCost, permissions, stopBeforeMerge = !may("credential:manage"), allowNoChecks, bots } = preset;
+  const [reviewer, setReviewer] = useState(preset.reviewer ?? "");
   const hasPrice = agents.value?.some(({ agentType, pricing }) => pricing && sessions.some((each) => each.agentType === agentType));
   return (
     <>
@@ -54,6 +58,15 @@ export function LandingFields({ way, ways, hasTests, sessions, preset = {}, onWa
           <Field label="Cost limit in credits" name="maxCost" required={false} defaultValue={maxCost} {...SCALARS.CreditAmount} />
         )}
       </FieldRow>
+      {may("session:create") && (
+        <Choice
+          label="New code in a repair is read by"
+          value={reviewer}
+          choices={[["", "The repository's reviewer, or else me"], ...agentChoices(reviewer)]}
+          onChange={setReviewer}
+        />
+      )}
+      <input type="hidden" name="reviewer" value={reviewer} />
       <Checkbox name="allow" defaultChecked={permissions === "allow"}>
         Let the agent repair without asking for permission
       </Checkbox>

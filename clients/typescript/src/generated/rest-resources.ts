@@ -152,6 +152,7 @@ import type {
   LandingId,
   LandingPage,
   LandingRejection,
+  LandingReview,
   LedgerEntry,
   LedgerEntryKind,
   LedgerPage,
@@ -1471,6 +1472,18 @@ export interface LandingsRejectParams {
    */
   readonly idempotencyKey?: string;
   readonly body: LandingRejection;
+}
+
+export interface LandingsReviewParams {
+  readonly sessionId: SessionId;
+  readonly landingId: LandingId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: LandingReview;
 }
 
 export interface LandingsStopParams {
@@ -4909,7 +4922,19 @@ export class LandingsRest {
   }
 
   /**
-   * Stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
+   * Lets a reviewer read the new code of a held landing. That approves no code, and the limits of rounds and cost continue. It requires the
+   * same permissions as a new landing, and those of a review.
+   *
+   * Fails with `INVALID_STATE` unless the landing is held with the reason `unread`, and with `CONFLICT` if the files have changed since.
+   *
+   * Requires `session:create` and `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/landings/{landingId}/review`.
+   */
+  review(input: LandingsReviewParams, options?: RequestOptions): Promise<Answer<Landing>> {
+    return this.#rest.request<Landing>({"method":"POST","path":"/api/v1/sessions/{sessionId}/landings/{landingId}/review","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
+  }
+
+  /**
+   * Stops a landing. Ends its tests, its repair and the review of that. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
    * until the gateway knows the result, and then becomes `landed` or `stopped`.
    *
    * If it is held with an unread repair, the session returns to the work that was approved or pushed last; see `discardId`. The repair

@@ -62,6 +62,7 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "landing.held": "held the landing of the session",
   "landing.rejected": "rejected the repair in the landing of the session",
   "landing.approved": "continued the landing of the session",
+  "landing.reviewer_chosen": "chose a reviewer for the landing of the session",
   "landing.landed": "landed the session",
   "landing.ready": "left a pull request with passing checks for the session",
   "landing.stopped": "stopped the landing of the session",

@@ -17,17 +17,19 @@ import { mergePullRequest } from "./merge-pull-request.ts";
 import { prepare } from "./prepare.ts";
 import { push, watch } from "./pull-request.ts";
 import { repair } from "./repair.ts";
+import { review } from "./review.ts";
 import { expectUnchanged, Hold, type Step } from "./step.ts";
 
 const PHASES: Partial<Record<Phase, (step: Step) => Promise<LandingEvent | null>>> = {
   await_review: awaitReview,
   prepare: afterReviews(prepare),
   repair,
+  review,
   push,
   watch,
   merge: afterReviews((step) => (step.landing.way === "pull_request" ? mergePullRequest(step) : mergeDirectly(step))),
   landed: (step) => archive(step).catch(orElse(null, "TURN_IN_PROGRESS")),
-  stopped: stopRepair,
+  stopped: stopAgents,
 };
 
 /** Does the present phase of a landing. Returns null if it has left the step, or has ended. @throws GatewayError */
@@ -81,7 +83,8 @@ async function archive({ parts, landing, workspace, call }: Step): Promise<null>
   return null;
 }
 
-async function stopRepair({ landing, session }: Step): Promise<null> {
+async function stopAgents({ parts, landing, session }: Step): Promise<null> {
+  if (landing.options.reviewer !== undefined) await parts.reviews.stopFor(session, landing.id);
   if (landing.stop?.stopsTurn) await stopTurns(session, ({ clientTurnId }) => clientTurnId?.startsWith(`${landing.id}.`) === true);
   return null;
 }

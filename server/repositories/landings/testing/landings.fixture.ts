@@ -11,13 +11,13 @@ const repository = oncePerTest(async (tenant) =>
 );
 
 /** Returns a session whose work conflicts with its base, so that a landing runs no tests and never writes the folder. */
-async function conflicting(tenant: FixtureTenant) {
+async function conflicting(tenant: FixtureTenant, agentType = "echo") {
   const [{ id: repositoryId, location }, name] = [await repository(tenant), uniqueName()];
-  const path = { sessionId: (await tenant.call("Sessions.create", { body: { agentType: "echo", source: { repositoryId } } })).id };
+  const path = { sessionId: (await tenant.call("Sessions.create", { body: { agentType, source: { repositoryId } } })).id };
   await expect.poll(async () => (await tenant.call("Sessions.read", { path })).source.state, PATIENT).toBe("ready");
   await writeFile(join(tenant.gateway.workspaceOf(path.sessionId), name), "Work\n");
   await commitFiles(location, { [name]: "Base\n" });
-  return { path, body: { tree: (await tenant.call("SessionChanges.list", { path })).to } };
+  return { name, path, body: { tree: (await tenant.call("SessionChanges.list", { path })).to } };
 }
 
 const held = onceIfKept(async (tenant) => {
@@ -37,13 +37,30 @@ const repaired = onceIfKept(async (tenant) => {
   return { path: { ...path, landingId } };
 });
 
-const unapproved = onceIfKept(conflicting);
+/** The agent resolves the conflict with a new line. */
+const unread = onceIfKept(async (tenant) => {
+  const { name, path, body } = await conflicting(tenant, "scripted");
+  const { id: landingId } = await tenant.call("Landings.create", { path, body });
+  let turn = await tenant.agents.next();
+  while (!turn.input.text.includes(name)) turn = await tenant.agents.next();
+  await writeFile(join(tenant.gateway.workspaceOf(path.sessionId), name), "New\n");
+  turn.succeed();
+  await expect.poll(async () => (await tenant.call("Sessions.read", { path })).landing.reason, PATIENT).toBe("unread");
+  await whenDone(tenant, "landing.announce");
+  return { path: { ...path, landingId }, body: { reviewer: "echo" } };
+});
+
+const unapproved = onceIfKept(async (tenant) => {
+  const { path, body } = await conflicting(tenant);
+  return { path, body };
+});
 
 export default {
   requests: {
     "Landings.create": unapproved,
     "Landings.approve": held,
     "Landings.reject": repaired,
+    "Landings.review": unread,
     "Landings.list": async (tenant) => {
       await held(tenant);
       return { hasItems: true };

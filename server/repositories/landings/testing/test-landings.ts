@@ -42,6 +42,7 @@ export function landingClient(gateway: { readonly url: string }, token?: string)
       post<Landing>(`/sessions/${sessionId}/landings`, { commitMessage: "Work", ...body }),
     approve: (sessionId: string, body: object = {}) => act(sessionId, "approve", body),
     reject: (sessionId: string, comment: string) => act(sessionId, "reject", { comment }),
+    askReviewer: (sessionId: string, reviewer = "reviewer") => act(sessionId, "review", { reviewer }),
     stop: (sessionId: string) => act(sessionId, "stop"),
     /** Waits until the latest landing of a session has one of some states; by default until it needs no further step. */
     async until(

@@ -84,7 +84,17 @@ public final class LandingsService {
   }
 
   /**
-   * Stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays {@code merging}
+   * Lets a reviewer read the new code of a held landing. That approves no code, and the limits of rounds and cost continue. It requires the
+   * same permissions as a new landing, and those of a review.
+   * <p>Fails with {@code INVALID_STATE} unless the landing is held with the reason {@code unread}, and with {@code CONFLICT} if the files have changed since.
+   * <p><code>POST /api/v1/sessions/{sessionId}/landings/{landingId}/review</code>. Requires {@code session:create} and {@code session:write} and {@code session:read}.
+   */
+  public Landing review(String sessionId, String landingId, LandingReview body, CallOption... options) {
+    return caller.fetch(Landing.class, new Call("POST", "/api/v1/sessions/{sessionId}/landings/{landingId}/review", Call.Mode.SLOW, options, 200).path("sessionId", sessionId).path("landingId", landingId).json(body));
+  }
+
+  /**
+   * Stops a landing. Ends its tests, its repair and the review of that. Changes nothing if it has ended. If the merge was sent already, the state stays {@code merging}
    * until the gateway knows the result, and then becomes {@code landed} or {@code stopped}.
    * <p>If it is held with an unread repair, the session returns to the work that was approved or pushed last; see {@code discardId}. The repair
    * stays if it was pushed or a person has edited the files, and {@code message} then has the reason.

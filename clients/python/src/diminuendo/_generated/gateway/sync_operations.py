@@ -6180,6 +6180,7 @@ class SyncLandingsOperations:
         stop_before_merge: Optional[bool] = None,
         allow_no_checks: Optional[bool] = None,
         bots: Optional[Sequence[ReviewerName]] = None,
+        reviewer: Optional[AgentType] = None,
         commit_message: Optional[str] = None,
         title: Optional[GithubTitle] = None,
         body: Optional[GithubText] = None,
@@ -6223,6 +6224,8 @@ class SyncLandingsOperations:
         - bots: Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
 
           If the token may not read the access of a commenter, the landing is held once.
+        - reviewer: Agent that reads the new code of repairs, which then lands if it finds nothing. Its cost counts towards `maxCost`. By default that of the
+          repository's `autoReview`. Without either, new code holds the landing.
         - commit_message: Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository.
         - title: Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit.
         - body: Only for a pull request: its description in Markdown. Without `commitMessage`, a new one gets a drafted description by default.
@@ -6256,6 +6259,7 @@ class SyncLandingsOperations:
                     "stopBeforeMerge": stop_before_merge,
                     "allowNoChecks": allow_no_checks,
                     "bots": bots,
+                    "reviewer": reviewer,
                     "commitMessage": commit_message,
                     "title": title,
                     "body": body,
@@ -6440,6 +6444,54 @@ class SyncLandingsOperations:
         body: Landing = answer.body
         return body
 
+    def review(
+        self,
+        *,
+        session_id: SessionId,
+        landing_id: LandingId,
+        idempotency_key: Optional[str] = None,
+        reviewer: Optional[AgentType] = None,
+    ) -> Landing:
+        """Lets a reviewer read the new code of a held landing. That approves no code, and the limits of rounds and cost continue. It requires the
+        same permissions as a new landing, and those of a review.
+
+        Fails with `INVALID_STATE` unless the landing is held with the reason `unread`, and with `CONFLICT` if the files have changed since.
+
+        `POST /api/v1/sessions/{sessionId}/landings/{landingId}/review`. Requires `session:create` and `session:write` and `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        - reviewer: Agent that reads it, and the new code of further repairs. By default the landing's reviewer, or else the default of `NewReview`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/landings/{landingId}/review",
+            path_parameters={
+                "sessionId": session_id,
+                "landingId": landing_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
+            is_slow=True,
+            body=gathered(
+                {},
+                {
+                    "reviewer": reviewer,
+                },
+            ),
+        )
+        answer = self._requester.request(request)
+        body: Landing = answer.body
+        return body
+
     def stop(
         self,
         *,
@@ -6447,7 +6499,7 @@ class SyncLandingsOperations:
         landing_id: LandingId,
         idempotency_key: Optional[str] = None,
     ) -> Landing:
-        """Stops a landing. Ends its tests and its repair. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
+        """Stops a landing. Ends its tests, its repair and the review of that. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
         until the gateway knows the result, and then becomes `landed` or `stopped`.
 
         If it is held with an unread repair, the session returns to the work that was approved or pushed last; see `discardId`. The repair

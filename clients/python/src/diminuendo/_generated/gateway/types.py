@@ -640,7 +640,7 @@ LandingState: TypeAlias = Literal[
 """State of a landing. The last three are final.
 - `queued`: it waits for older landings of the same repository and base.
 - `testing`: the gateway merges the work with the base, and tests the result.
-- `reviewing`: it waits for a review of its session. It does not block other landings meanwhile.
+- `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
 - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
 - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
 - `merging`: the gateway writes the base, or the server's merge queue has the pull request.
@@ -668,7 +668,8 @@ HoldReason: TypeAlias = Literal[
     "blocked",
 ]
 """Reason why a landing is held.
-- `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read.
+- `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also
+the reason if its reviewer has failed, or has given no valid answer.
 - `tests_changed`: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
 - `protected_files`: a repair has changed hooks, CI files, or files that select the tests.
 - `findings`: a review has findings that the agent cannot be asked to repair. `findings` of the landing lists them.
@@ -4169,7 +4170,7 @@ class AutoReview(TypedDict):
     """
 
     agentType: AgentType
-    """Agent that reviews."""
+    """Agent that reviews. It also reads the new code in the repairs of landings."""
     maxRounds: int
     """Number of times that reproduced findings go to the author without a person. If all are fixed while rounds remain, the work is reviewed
     again. With 0, findings only wait for a person.
@@ -7614,7 +7615,7 @@ class LandingStep(TypedDict):
 
     at: Instant
     """Time of the step."""
-    kind: Literal["approved", "rejected", "passed", "failed", "flaky", "repair", "pushed", "rerun", "held", "ended"]
+    kind: Literal["approved", "rejected", "passed", "failed", "flaky", "repair", "review", "pushed", "rerun", "held", "ended"]
     """Kind of the step. `flaky` is a failure that did not repeat."""
     text: ErrorMessage
     """Description for people."""
@@ -7654,12 +7655,14 @@ class Landing(TypedDict):
     """The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none."""
     discardId: NotRequired[DiscardId]
     """The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair."""
+    reviewer: NotRequired[AgentType]
+    """Agent that reads the new code of its repairs. Absent if a person has to."""
     pullRequestUrl: NotRequired[str]
     """Page of its pull request."""
     repairs: Count
     """Number of all its repairs."""
     usage: NotRequired[TurnUsage]
-    """Tokens and cost of all its repairs. Absent if the agent has reported none."""
+    """Tokens and cost of all its repairs, and of their reviews. Absent if the agents have reported none."""
     steps: list[LandingStep]
     """Its last 100 steps, oldest first."""
     approvedBy: UserId
@@ -7691,6 +7694,13 @@ class LandingRejection(TypedDict):
 
     comment: str
     """Tells the agent what was wrong with the repair, or what to do instead."""
+
+
+class LandingReview(TypedDict):
+    """Request body for letting a reviewer read the new code of a held landing."""
+
+    reviewer: NotRequired[AgentType]
+    """Agent that reads it, and the new code of further repairs. By default the landing's reviewer, or else the default of `NewReview`."""
 
 
 class LeaveRoom(TypedDict):
@@ -8509,6 +8519,10 @@ class NewLanding(TypedDict):
     """Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
 
     If the token may not read the access of a commenter, the landing is held once.
+    """
+    reviewer: NotRequired[AgentType]
+    """Agent that reads the new code of repairs, which then lands if it finds nothing. Its cost counts towards `maxCost`. By default that of the
+    repository's `autoReview`. Without either, new code holds the landing.
     """
     commitMessage: NotRequired[str]
     """Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository."""
@@ -10008,7 +10022,7 @@ class Review(TypedDict):
     isOutdated: bool
     """Whether the files have changed since the review, or since its tests last ran."""
     isAutomatic: bool
-    """Whether the repository's `autoReview` has started it."""
+    """Whether the repository's `autoReview` or a landing has started it."""
     testCommand: NotRequired[SetupCommand]
     """Command that runs the tests. Without one, all findings are unchecked."""
     message: NotRequired[ErrorMessage]

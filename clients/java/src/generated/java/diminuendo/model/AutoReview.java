@@ -9,7 +9,7 @@ import java.util.Objects;
  * <p>No findings are sent if a person has continued the work meanwhile. Neither are they sent if only one person has directed the session and
  * somebody else directs its reviewer, because that would direct an agent with the first person's accounts. Sessions of automations, rooms
  * and integrations get a review but no rounds, and the turns of a comparison get neither. With {@code maxCost}, the author needs a price too.
- * @param agentType Agent that reviews.
+ * @param agentType Agent that reviews. It also reads the new code in the repairs of landings.
  * @param maxRounds Number of times that reproduced findings go to the author without a person. If all are fixed while rounds remain, the work is reviewed
  * again. With 0, findings only wait for a person.
  * @param maxCost Credits that the reviews and fixes of one piece of work may cost together. Fails with {@code INVALID_MESSAGE} if the reviewer has no price. Optional.
@@ -27,7 +27,7 @@ public record AutoReview(
 
     private Builder() {}
 
-    /** Agent that reviews. */
+    /** Agent that reviews. It also reads the new code in the repairs of landings. */
     public Builder agentType(String value) { this.agentType = value; return this; }
     /**
      * Number of times that reproduced findings go to the author without a person. If all are fixed while rounds remain, the work is reviewed

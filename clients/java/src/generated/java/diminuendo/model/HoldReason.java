@@ -5,7 +5,7 @@ package diminuendo.model;
 /**
  * Reason why a landing is held.
  * <ul>
- * <li>{@code unread}: a repair has new code, which neither the approved work nor the base explains, and which nobody has read.
+ * <li>{@code unread}: a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also the reason if its reviewer has failed, or has given no valid answer.
  * <li>{@code tests_changed}: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
  * <li>{@code protected_files}: a repair has changed hooks, CI files, or files that select the tests.
  * <li>{@code findings}: a review has findings that the agent cannot be asked to repair. {@code findings} of the landing lists them.

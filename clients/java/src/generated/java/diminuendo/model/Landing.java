@@ -12,7 +12,7 @@ import java.util.List;
  * <ul>
  * <li>{@code queued}: it waits for older landings of the same repository and base.
  * <li>{@code testing}: the gateway merges the work with the base, and tests the result.
- * <li>{@code reviewing}: it waits for a review of its session. It does not block other landings meanwhile.
+ * <li>{@code reviewing}: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
  * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.
  * <li>{@code checking}: the work is being pushed, or its pull request waits for checks and reviews.
  * <li>{@code merging}: the gateway writes the base, or the server's merge queue has the pull request.
@@ -41,9 +41,10 @@ import java.util.List;
  * @param unread Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that. Optional.
  * @param findings The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none. Optional.
  * @param discardId The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair. Optional.
+ * @param reviewer Agent that reads the new code of its repairs. Absent if a person has to. Optional.
  * @param pullRequestUrl Page of its pull request. Optional.
  * @param repairs Number of all its repairs.
- * @param usage Tokens and cost of all its repairs. Absent if the agent has reported none. Optional.
+ * @param usage Tokens and cost of all its repairs, and of their reviews. Absent if the agents have reported none. Optional.
  * @param steps Its last 100 steps, oldest first.
  * @param approvedBy User who has last approved it or rejected its repair, and for whom the gateway merges.
  * @param createdAt Time of the first approval.
@@ -67,6 +68,7 @@ public record Landing(
     LandingUnread unread,
     List<LandingFinding> findings,
     String discardId,
+    String reviewer,
     String pullRequestUrl,
     long repairs,
     TurnUsage usage,
@@ -94,6 +96,7 @@ public record Landing(
     private LandingUnread unread;
     private List<LandingFinding> findings;
     private String discardId;
+    private String reviewer;
     private String pullRequestUrl;
     private long repairs;
     private TurnUsage usage;
@@ -111,7 +114,7 @@ public record Landing(
      * <ul>
      * <li>{@code queued}: it waits for older landings of the same repository and base.
      * <li>{@code testing}: the gateway merges the work with the base, and tests the result.
-     * <li>{@code reviewing}: it waits for a review of its session. It does not block other landings meanwhile.
+     * <li>{@code reviewing}: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
      * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.
      * <li>{@code checking}: the work is being pushed, or its pull request waits for checks and reviews.
      * <li>{@code merging}: the gateway writes the base, or the server's merge queue has the pull request.
@@ -159,11 +162,13 @@ public record Landing(
     public Builder findings(List<LandingFinding> value) { this.findings = value; return this; }
     /** The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair. Optional. */
     public Builder discardId(String value) { this.discardId = value; return this; }
+    /** Agent that reads the new code of its repairs. Absent if a person has to. Optional. */
+    public Builder reviewer(String value) { this.reviewer = value; return this; }
     /** Page of its pull request. Optional. */
     public Builder pullRequestUrl(String value) { this.pullRequestUrl = value; return this; }
     /** Number of all its repairs. */
     public Builder repairs(long value) { this.repairs = value; return this; }
-    /** Tokens and cost of all its repairs. Absent if the agent has reported none. Optional. */
+    /** Tokens and cost of all its repairs, and of their reviews. Absent if the agents have reported none. Optional. */
     public Builder usage(TurnUsage value) { this.usage = value; return this; }
     /** Its last 100 steps, oldest first. */
     public Builder steps(List<LandingStep> value) { this.steps = value; return this; }
@@ -174,6 +179,6 @@ public record Landing(
     /** Time of the last change. */
     public Builder updatedAt(Instant value) { this.updatedAt = value; return this; }
 
-    public Landing build() { return new Landing(id, state, reason, message, round, maxRounds, sessionId, repositoryId, subject, way, base, approvedCheckpoint, commit, repaired, unread, findings, discardId, pullRequestUrl, repairs, usage, steps, approvedBy, createdAt, updatedAt); }
+    public Landing build() { return new Landing(id, state, reason, message, round, maxRounds, sessionId, repositoryId, subject, way, base, approvedCheckpoint, commit, repaired, unread, findings, discardId, reviewer, pullRequestUrl, repairs, usage, steps, approvedBy, createdAt, updatedAt); }
   }
 }

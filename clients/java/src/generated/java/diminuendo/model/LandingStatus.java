@@ -9,7 +9,7 @@ package diminuendo.model;
  * <ul>
  * <li>{@code queued}: it waits for older landings of the same repository and base.
  * <li>{@code testing}: the gateway merges the work with the base, and tests the result.
- * <li>{@code reviewing}: it waits for a review of its session. It does not block other landings meanwhile.
+ * <li>{@code reviewing}: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
  * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.
  * <li>{@code checking}: the work is being pushed, or its pull request waits for checks and reviews.
  * <li>{@code merging}: the gateway writes the base, or the server's merge queue has the pull request.
@@ -49,7 +49,7 @@ public record LandingStatus(
      * <ul>
      * <li>{@code queued}: it waits for older landings of the same repository and base.
      * <li>{@code testing}: the gateway merges the work with the base, and tests the result.
-     * <li>{@code reviewing}: it waits for a review of its session. It does not block other landings meanwhile.
+     * <li>{@code reviewing}: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
      * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.
      * <li>{@code checking}: the work is being pushed, or its pull request waits for checks and reviews.
      * <li>{@code merging}: the gateway writes the base, or the server's merge queue has the pull request.

@@ -20,6 +20,8 @@ import java.util.List;
  * @param allowNoChecks Only for a pull request: if true, it is merged even if no check appears. That requires a test command. Default: {@code false}. Optional.
  * @param bots Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
  * <p>If the token may not read the access of a commenter, the landing is held once. Optional.
+ * @param reviewer Agent that reads the new code of repairs, which then lands if it finds nothing. Its cost counts towards {@code maxCost}. By default that of the
+ * repository's {@code autoReview}. Without either, new code holds the landing. Optional.
  * @param commitMessage Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository. Optional.
  * @param title Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit. Optional.
  * @param body Only for a pull request: its description in Markdown. Without {@code commitMessage}, a new one gets a drafted description by default. Optional.
@@ -36,6 +38,7 @@ public record NewLanding(
     Boolean stopBeforeMerge,
     Boolean allowNoChecks,
     List<String> bots,
+    String reviewer,
     String commitMessage,
     String title,
     String body,
@@ -53,6 +56,7 @@ public record NewLanding(
     private Boolean stopBeforeMerge;
     private Boolean allowNoChecks;
     private List<String> bots;
+    private String reviewer;
     private String commitMessage;
     private String title;
     private String body;
@@ -90,6 +94,11 @@ public record NewLanding(
      * <p>If the token may not read the access of a commenter, the landing is held once. Optional.
      */
     public Builder bots(List<String> value) { this.bots = value; return this; }
+    /**
+     * Agent that reads the new code of repairs, which then lands if it finds nothing. Its cost counts towards {@code maxCost}. By default that of the
+     * repository's {@code autoReview}. Without either, new code holds the landing. Optional.
+     */
+    public Builder reviewer(String value) { this.reviewer = value; return this; }
     /** Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository. Optional. */
     public Builder commitMessage(String value) { this.commitMessage = value; return this; }
     /** Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit. Optional. */
@@ -101,6 +110,6 @@ public record NewLanding(
     /** If true, the gateway creates no signature and accepts unsigned commits, although the user's git has {@code commit.gpgSign}. Optional. */
     public Builder skipSigning(boolean value) { this.skipSigning = value; return this; }
 
-    public NewLanding build() { return new NewLanding(tree, confirmUnread, way, maxRounds, maxCost, permissions, stopBeforeMerge, allowNoChecks, bots, commitMessage, title, body, skipHooks, skipSigning); }
+    public NewLanding build() { return new NewLanding(tree, confirmUnread, way, maxRounds, maxCost, permissions, stopBeforeMerge, allowNoChecks, bots, reviewer, commitMessage, title, body, skipHooks, skipSigning); }
   }
 }

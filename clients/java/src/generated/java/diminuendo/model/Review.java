@@ -24,7 +24,7 @@ import java.util.List;
  * @param reviewerSessionId Session of the reviewer, which has {@code metadata.review} and is archived when the reviewer ends. Absent until it exists. Optional.
  * @param checkpoint Checkpoint with the reviewed files, to which the lines of the findings refer.
  * @param isOutdated Whether the files have changed since the review, or since its tests last ran.
- * @param isAutomatic Whether the repository's {@code autoReview} has started it.
+ * @param isAutomatic Whether the repository's {@code autoReview} or a landing has started it.
  * @param testCommand Command that runs the tests. Without one, all findings are unchecked. Optional.
  * @param message Reason why the review has failed, or why findings were not sent or confirmed. Optional.
  * @param findings The findings: reproduced ones, then unchecked ones, then those that were not reproduced, each by severity.
@@ -96,7 +96,7 @@ public record Review(
     public Builder checkpoint(String value) { this.checkpoint = value; return this; }
     /** Whether the files have changed since the review, or since its tests last ran. */
     public Builder isOutdated(boolean value) { this.isOutdated = value; return this; }
-    /** Whether the repository's {@code autoReview} has started it. */
+    /** Whether the repository's {@code autoReview} or a landing has started it. */
     public Builder isAutomatic(boolean value) { this.isAutomatic = value; return this; }
     /** Command that runs the tests. Without one, all findings are unchecked. Optional. */
     public Builder testCommand(String value) { this.testCommand = value; return this; }
