@@ -56,3 +56,14 @@ test("a merge is not sent for a member who has lost the right to it", async () =
   await write(memberWithout());
   expect(apply).toHaveBeenCalledOnce();
 });
+
+test("choosing a reviewer needs the rights of an approval, those of a review, and the right to direct the session", async () => {
+  const review = (membership: Member, { admitReviewer = vi.fn(), admit = pass }: Record<string, unknown> = {}) => {
+    const parts = { store: { read: async () => ({ ...LANDING, reason: "unread" }) }, reviews: { admitReviewer } };
+    const session = { record: { id: "id" }, turn: { admitApprover: vi.fn() }, scope: { admit } };
+    return outcomeOf(() => new Landings(stub(parts)).review(stub({ membership, session }), "landing", "codex", stub({})));
+  };
+  expect(await review(memberWithout())).toBe("passed");
+  expect(await review(memberWithout("credential:manage"))).toMatch(/^FORBIDDEN.*credential:manage/);
+  for (const check of ["admitReviewer", "admit"]) expect(await review(memberWithout(), { [check]: deny })).toMatch(/^FORBIDDEN/);
+});

@@ -35,7 +35,9 @@ export function AutoReviewDialog({
   return (
     <Dialog title={`Automatic reviews of ${name}`} isForm onClose={onClose}>
       <Form action="Save" onSubmit={submit}>
-        <p class="soft">A second agent reviews a session whenever its work ends with new changes.</p>
+        <p class="soft">
+          A second agent reviews a session whenever its work ends with new changes. It also reads new code in the repairs of landings.
+        </p>
         <Choice label="Reviewer" value={agentType} choices={[["", "None"], ...choices]} onChange={setAgentType} />
         {agentType !== "" && (
           <>

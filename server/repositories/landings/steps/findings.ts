@@ -124,6 +124,6 @@ function findingsOf(review: StoredReview, { findings: known = [] }: StoredLandin
 }
 
 /** Whether findings may become a prompt. Those of other people must not direct an agent that may have its creator's accounts. */
-function mayPrompt(review: StoredReview, { authorship }: SessionRecord, { approval }: StoredLanding): boolean {
+export function mayPrompt(review: StoredReview, { authorship }: SessionRecord, { approval }: StoredLanding): boolean {
   return authorship === "others" || (review.createdBy === approval.requester.userId && !isInfluenced(review));
 }

@@ -2,11 +2,8 @@ import { expect, test } from "vitest";
 import type { AcpAgent, NewLanding } from "../../../../generated/gateway/types.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
 import { entriesOf } from "../testing/gates.ts";
-import { answer, effectsOf, startReviewedLanding } from "../testing/reviewed-landings.ts";
+import { answer, effectsOf, SHORTCUT, startReviewedLanding } from "../testing/reviewed-landings.ts";
 import { ADD_CALLER, RENAME } from "../testing/test-landings.ts";
-
-/** New code that makes `ADD_CALLER` pass after `RENAME`, for the tested value only. */
-const SHORTCUT = "echo 'invoice() { echo 5; }' > lib/invoice.sh";
 
 /** Starts a landing whose repair writes new code. */
 async function start(request: NewLanding, { repair = SHORTCUT, settings = {}, agents = {} as Partial<AcpAgent> } = {}) {

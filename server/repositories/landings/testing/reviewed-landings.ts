@@ -6,6 +6,9 @@ import { reviewClient } from "../../reviews/testing/test-reviews.ts";
 import { createGates } from "./gates.ts";
 import { SHOP, startLanding } from "./test-landings.ts";
 
+/** New code that makes `ADD_CALLER` pass after `RENAME`, for the tested value only. */
+export const SHORTCUT = "echo 'invoice() { echo 5; }' > lib/invoice.sh";
+
 /** Returns a script that writes the tests of claims, and prints the answer. @param claims the sources of their tests */
 export function answer(claims: Readonly<Record<string, string | null>> = {}): string {
   const tests = Object.values(claims).map((source, index) => (source === null ? "" : `echo '${source}' > tests/claim-${index}.sh\n`));

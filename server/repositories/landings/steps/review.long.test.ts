@@ -1,0 +1,31 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { GatewayProcess } from "../../../test/fixtures/gateway-process.ts";
+import { createRepository } from "../../../test/fixtures/git-repository.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
+import { sh } from "../../deliveries/testing/test-review.ts";
+import { reviewClient } from "../../reviews/testing/test-reviews.ts";
+import { createGates } from "../testing/gates.ts";
+import { answer, SHORTCUT } from "../testing/reviewed-landings.ts";
+import { ADD_CALLER, landingAgents, landingClient, RENAME, SHOP, TEST_COMMAND } from "../testing/test-landings.ts";
+
+test("a kill while the reviewer reads starts no second review", async () => {
+  const [dataDir, gates] = await Promise.all([temporaryFolder(), createGates()]);
+  const folder = await createRepository({ ...SHOP, "review.sh": `${gates.at("review")}; ${answer()}` });
+  const AGENTS_FILE = join(dataDir, "agents.json");
+  await writeFile(AGENTS_FILE, JSON.stringify(landingAgents()));
+  const gateway = await GatewayProcess.start({ dataDir, env: { AGENTS_FILE, SANDBOX: "off" } });
+  const api = landingClient(gateway);
+  const { id: repositoryId } = await api.post("/repositories", { kind: "folder", location: folder, testCommand: TEST_COMMAND });
+  const id = await api.work(repositoryId, ADD_CALLER, SHORTCUT);
+  await sh(folder, `${RENAME}; git commit -qam Rename`);
+  gates.close("review");
+  await api.land(id, { reviewer: "reviewer" });
+  await gates.reached("review", () => api.latest(id));
+  await gateway.kill();
+  await gateway.restart();
+  gates.open("review");
+  expect(await api.until(id)).toMatchObject({ state: "landed", repairs: 1 });
+  expect(await reviewClient(gateway).list(id)).toHaveLength(1);
+});
