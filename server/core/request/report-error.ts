@@ -1,6 +1,6 @@
 import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
 import type { ErrorCode } from "../../../generated/gateway/types.ts";
-import { isDelayed, LeftClusterError, StorageError } from "../../../packages/event-log/storage-error.ts";
+import { isDelayed, LeftClusterError, StorageError, toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Logger } from "../observability/logger.ts";
 import { GatewayError } from "./gateway-error.ts";
 
@@ -35,6 +35,8 @@ export function toGatewayError(error: unknown, makeLog: () => Logger): GatewayEr
     );
   }
   logger.error({ error }, "request failed");
+  if (error instanceof Error && toStorageError(error).failure === "full")
+    return new GatewayError("INTERNAL", "The gateway's disk is full. Retry later.", { retryAfterMs: FULL_RETRY_MS });
   return new GatewayError("INTERNAL", "Internal error. See the log of the gateway for the cause.");
 }
 

@@ -4,6 +4,7 @@ import type { TestRunRequest, TestRunResult } from "../test-runs/test-run.ts";
 import { Suite, testFindings } from "./proof.ts";
 import { confirm, presentReview, type StoredReview } from "./stored-review.ts";
 import RECORDED from "./testing/findings.json" with { type: "json" };
+import WITH_TOOLS from "./testing/findings-with-tools.json" with { type: "json" };
 
 test.each([
   ["fails twice", "passed failed failed", { outcome: "failed" }],
@@ -28,7 +29,7 @@ test.each([
 });
 
 /** Expected results by the first word of the name of a recorded test. */
-const RESULTS: Record<string, object> = {
+const RESULTS: Record<string, { outcome: string; isBroken?: true }> = {
   asserts: { outcome: "failed" },
   crashes: { outcome: "failed" },
   passes: { outcome: "passed" },
@@ -62,6 +63,16 @@ test.each(RECORDED)("findings get their labels from the recorded output of $runn
     expect
       .soft(await judge(failing, () => whole), `${name} in a failing suite`)
       .toMatchObject(isHidden ? { outcome: "inconclusive" } : expected);
+  }
+});
+
+test.each(WITH_TOOLS)("findings that use libraries or workspaces get their labels with $runner", async ({ path, passing, tests }) => {
+  for (const { name, source, runs } of tests) {
+    for (const run of runs) {
+      const suite = new Suite("acme", async (added) => stub(added === undefined ? passing : run));
+      const result = await suite.once({ path, source, mode: "100644" }, false);
+      expect.soft(result.outcome, name).toBe(RESULTS[name.split(" ")[0] ?? ""]?.outcome ?? name);
+    }
   }
 });
 

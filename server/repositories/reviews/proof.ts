@@ -58,8 +58,10 @@ export class Suite {
     if (!prefersAlone) this.#withoutTest ??= await this.#run();
     const result = await this.#judge(test, prefersAlone);
     if (!result.isUncounted) return result;
-    if ((await this.#run({ ...test, source: INVALID_SOURCE }, result.run.isAlone)).status === "failed") return result;
-    return { ...result, outcome: "inconclusive", message: "The test command does not run this file." };
+    const invalid = await this.#run({ ...test, source: INVALID_SOURCE }, result.run.isAlone);
+    if (invalid.status === "failed") return result;
+    const trouble = hasExited(invalid) ? undefined : invalid.message;
+    return { ...result, outcome: "inconclusive", message: trouble ?? "The test command does not run this file." };
   }
 
   async #first(test: TestFile): Promise<TestResult> {

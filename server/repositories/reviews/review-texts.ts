@@ -54,7 +54,7 @@ export function fitsReview(diff: string): boolean {
 
 export function reviewPrompt({ task, note, files, diff, base, approved, causes = "", tests, dismissed }: ReviewMaterial): string {
   const proof = `For each claim about behaviour, write one new test file that fails because of that fault, and passes once it is fixed. \
-${VALID_FAILURE} Put it beside the existing tests, in their style, and keep it below ${LIMITS.findingTest} characters. Each file will be added alone to the \
+${VALID_FAILURE} Put it beside the existing tests, in their style but without snapshots, and keep it below ${LIMITS.findingTest} characters. Each file will be added alone to the \
 unchanged work, so it must need none of your other files or edits. It has to run with this command:`;
   const sections = {
     Task: excerpt(withoutFileMentions(task.join("\n\n---\n\n")), TASK_LENGTH),

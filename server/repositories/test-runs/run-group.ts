@@ -1,5 +1,5 @@
 import { mkdir } from "node:fs/promises";
-import { basename, resolve } from "node:path";
+import { basename, posix, resolve } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeSessionFiles } from "../../core/storage/data-folder/remove-tree.ts";
@@ -19,7 +19,7 @@ import { combine } from "./combine.ts";
 import { DISK_FULL, unlessDiskFull } from "./run-trouble.ts";
 import { type RunServices, RunWorkspace } from "./run-workspace.ts";
 import { scriptsOf } from "./runner-settings.ts";
-import { singleFileCommand } from "./single-file.ts";
+import { narrowedCommand } from "./single-file.ts";
 import type { StoredCheckpoint, TestRunRequest, TestRunResult } from "./test-run.ts";
 
 /** Maximum number of set-ups that wait for further runs. */
@@ -152,8 +152,10 @@ export class RunGroup {
 async function commandForAdded({ git }: CheckpointStore, { tree }: Checkpoint, request: TestRunRequest): Promise<string | null> {
   const { command, added, prefersAlone } = request;
   if (added === undefined || !prefersAlone) return null;
-  const manifest = /npm|yarn/.test(command) && parsedJson(await readText(git, tree, "package.json"));
-  return singleFileCommand(command, added, scriptsOf(manifest));
+  return narrowedCommand(command, added, async (folder) => {
+    const manifest = await readText(git, tree, posix.join(folder, "package.json"));
+    return manifest === "" ? null : scriptsOf(parsedJson(manifest));
+  });
 }
 
 /** Returns the result of the run if the set-up fails, else null. */

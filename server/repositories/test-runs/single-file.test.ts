@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { singleFileCommand } from "./single-file.ts";
+import { narrowedCommand, singleFileCommand } from "./single-file.ts";
 
 const SCRIPTS = { test: "tsc && vitest run", preunit: "tsc", unit: "mocha -r test/env.js test/setup.js 'test/**/*.js' && eslint ." };
 
@@ -28,4 +28,19 @@ test.each([
 ])("%s is narrowed to %s as %s", (command, path, expected) => {
   const source = "func TestA(t *testing.T) {}\nfunc TestB(t *testing.T) {}\n";
   expect(singleFileCommand(command, { path, source, mode: "100644" }, SCRIPTS)).toBe(expected);
+});
+
+test.each([
+  ["pnpm -r --if-present run test", "apps/my shop/test/a.js", "cd './apps/my shop' && pnpm run test ./test/a.js"],
+  ["pnpm -r --if-present run test &&\n(cd api && pytest)", "apps/my shop/a.js", "cd './apps/my shop' && pnpm run test ./a.js"],
+  ["npm run test --workspaces --if-present", "apps/my shop/a.js", "cd './apps/my shop' && npm run test -- ./a.js"],
+  ["pnpm test", "apps/my shop/a.js", "cd './apps/my shop' && pnpm run test ./a.js"],
+  ["pnpm run all", "apps/my shop/a.js", null],
+  ["pnpm -r test", "test/a.js", null],
+  ["pnpm -r test --filter other", "apps/my shop/a.js", null],
+  ["npm run unit", "test/a.js", "npm run unit -- ./test/a.js"],
+])("in a workspace, %j is narrowed to %s as %s", async (command, path, expected) => {
+  const root = { test: "pnpm -r test", preall: "tsc", all: "pnpm -r test", unit: "jest" };
+  const packages: Record<string, Record<string, string>> = { ".": root, "apps/my shop": { test: "vitest run" } };
+  expect(await narrowedCommand(command, { path, source: "", mode: "100644" }, async (folder) => packages[folder] ?? null)).toBe(expected);
 });

@@ -1,4 +1,4 @@
-/* Narrows the test command of a repository to one file. Pure. */
+/* Narrows the test command of a repository to one file. */
 import { dirname, normalize } from "node:path/posix";
 import { shellWord } from "../../../packages/text-files/shell-words.ts";
 import type { TestFile } from "./test-run.ts";
@@ -39,9 +39,38 @@ const MAX_COMMAND_LENGTH = 1000;
 const COMPLEX = /[;|<>`()\\\n#]|(?<!&)&(?!&)|\b(?:cd|pushd) | -- /;
 const WORD = /(?:[^\s"']|"[^"]*"|'[^']*')+/g;
 const SCRIPT_CALL = /^(npm|pnpm|yarn)(?: run| -s| --silent)* ([\w:-]+)(?: -s| --silent)?$/;
+/** A command that begins by running the script `test` of all packages of a workspace. */
+const ALL_PACKAGES =
+  /^(?:(pnpm) (?:-r|--recursive)(?: --if-present)?(?: run)? test|(npm)(?: run)? test (?:--workspaces|-ws)(?: --if-present)?|(yarn) workspaces foreach --all run test)(?:$| &&)/;
 /** Options whose value can be a folder or a pattern. After any other option, such a word selects tests. */
 const TAKES_PATH =
   /^-[^qvxsb-]$|^-(?:-cov|run|skip)$|dir|root|path|pattern|regex|grep|match|ignore|clude|select|files?$|spec$|project|from|pkg/i;
+
+type ReadScripts = (folder: string) => Promise<Readonly<Record<string, unknown>> | null>;
+
+/**
+ * Like `singleFileCommand`, but in a workspace it runs only the file's package. Package managers stop at the first package that fails.
+ *
+ * @param scriptsIn returns the scripts of a folder's `package.json`; null if it has none
+ */
+export async function narrowedCommand(command: string, test: TestFile, scriptsIn: ReadScripts): Promise<string | null> {
+  const usesScripts = /npm|yarn/.test(command);
+  const scripts = (usesScripts ? await scriptsIn(".") : null) ?? {};
+  const name = SCRIPT_CALL.exec(command)?.[2] ?? "";
+  const manager = ALL_PACKAGES.exec(String(scripts[name] ?? command))
+    ?.slice(1)
+    .find(Boolean);
+  if (manager === undefined) return singleFileCommand(command, test, scripts);
+  // A root script before the tests may build what they need.
+  if (`pre${name}` in scripts) return null;
+  for (let folder = dirname(test.path); folder !== "."; folder = dirname(folder)) {
+    const own = await scriptsIn(folder);
+    if (own === null) continue;
+    const narrowed = singleFileCommand(`${manager} run test`, { ...test, path: test.path.slice(folder.length + 1) }, own);
+    return narrowed && `cd ${shellWord(`./${folder}`)} && ${narrowed}`;
+  }
+  return null;
+}
 
 /** Returns a command that runs only one test file; null if the runner is unknown. @param scripts of `package.json` */
 export function singleFileCommand(command: string, test: TestFile, scripts: Readonly<Record<string, unknown>>): string | null {

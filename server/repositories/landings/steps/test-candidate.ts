@@ -1,4 +1,5 @@
 import { fenced } from "../../../core/util/escaping.ts";
+import { reportsFullDisk } from "../../../core/util/full-disk.ts";
 import { CheckpointDiff } from "../../test-runs/checkpoint-diff.ts";
 import { withTestRuns } from "../../test-runs/test-worker.ts";
 import { judgeNewTests, showsTests } from "../../test-runs/verdicts/verdict-tasks.ts";
@@ -48,6 +49,8 @@ async function testMerge(step: TestStep): Promise<LandingEvent> {
 /** A flaky test of the base is not the fault of the work. A new one would disturb all later landings. */
 async function expectSteadyNewTests({ parts, tenantId, landing }: TestStep, { flaky }: TestOutcome): Promise<void> {
   if (flaky === undefined || landing.acceptsFlaky) return;
+  // The disk may have had space again before the end of the run.
+  if (reportsFullDisk(flaky.run.output)) return;
   const { baseTree, tree } = candidateOf(landing);
   const side = (checkpoint: string) => ({ sessionId: landing.sessionId, checkpoint });
   const files = await CheckpointDiff.read(parts.storage.files.sessions, tenantId, [side(baseTree), side(tree)], async (diff) =>

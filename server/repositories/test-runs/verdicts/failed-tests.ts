@@ -1,6 +1,7 @@
 /* Finds the failed tests in the output of a runner, and the cause of each failure. Pure. */
-import { withoutEscapes } from "../../../core/util/text.ts";
 import { MAX_LINE_LENGTH } from "./file-change.ts";
+import { plainLines } from "./plain-output.ts";
+import { panicOffset } from "./rust-results.ts";
 
 export interface FailedTest {
   /** Includes the groups of the test, if the runner prints them. Empty for a crash outside of a test. */
@@ -33,7 +34,14 @@ const ASSERTIONS: readonly RegExp[] = [
   /^(?:Error: )?expect[(.]|^assert[.\w]*\((?:received|function)|^Error: (?:Snapshot .* mismatched|promise resolved|expected )/,
   /^(?:E +|FAILED .* - )(?:assert |AssertionError|Failed: (?!Timeout))/,
   /^assertion .*failed|^note: test did not panic|^called `Result::unwrap_err/,
+  // Testing Library and supertest throw plain errors.
+  /^(?:\w*Error: |error: ['"`])?(?:Unable to find (?:an? |role=)|Found multiple elements |Found a label with the text)/,
+  /^(?:Error: |error: ['"`])?expected (?:\d{3} "[^"]*", got \d|".+" (?:header field|of "|matching )|.* response body, got |body .* to match )/,
 ];
+const MISMATCH = /^Error: Snapshot .* mismatched/;
+/** Reports of Jest, Node.js, syrupy and go-snaps. */
+const NEW_SNAPSHOT =
+  /^New snapshot was not written|Cannot read snapshot file|Snapshot '.*' (?:not found in|does not exist)|\d: snapshot not found$/;
 /** Crashes that an assertion such as `doesNotThrow`, or a `recover`, may only have caught. */
 const CRASH = /Cannot (?:read|set|destructure) prop|is not iterable|before initialization|'NoneType' object|runtime error: /;
 /** Assertions that have caught an unexpected error, or were called wrongly. */
@@ -41,12 +49,11 @@ const CAUGHT = /Got unwanted|error is expected to be|^(?:Error name|Received con
 /** Places in a stack trace. Python prints the innermost one last; JavaScript, Go and Rust print it first. */
 const PYTHON_FRAME = /^File "(.+\.py)", line \d|^(\S+\.py):\d+:/;
 const FRAME = /(?:^|[ (])([^\s()]+\.(?:[cm]?[jt]sx?|vue|svelte)):\d+:\d+\)?(?: \{|,)?$|^(\.\/\S+\.go):\d+(?: |$)|panicked at (\S+\.rs):\d/;
-const OUTSIDE_PROJECT = /^(?:[/~]|\.\.\/|\w+:)|(?:^|\/)(?:node_modules|site-packages|vendor|\.yarn)\//;
+/** Runners of JavaScript print paths relative to a package, so `..` leads to another package of the workspace. */
+const OUTSIDE_PROJECT = /^(?:[/~]|\.\.\/(?!.*\.[cm]?[jt]sx?$)|\w+:)|(?:^|\/)(?:node_modules|site-packages|vendor|\.yarn)\//;
 
 export function outputLines(output: string): string[] {
-  return withoutEscapes(output)
-    .split("\n")
-    .map((line) => line.trim().slice(0, MAX_LINE_LENGTH));
+  return plainLines(output).map((line) => line.trim().slice(0, MAX_LINE_LENGTH));
 }
 
 export function failedTests(output: string): FailedTest[] {
@@ -94,16 +101,21 @@ export function originOf(lines: readonly string[]): string | undefined {
   return frames(PYTHON_FRAME).at(-1) ?? frames(FRAME)[0];
 }
 
+/** Whether a test has failed because its snapshot is not stored yet. With `CI` set, runners write none. */
+export function lacksSnapshot(lines: readonly string[]): boolean {
+  // Vitest reports it as a mismatch, without a difference.
+  const isEmptyMismatch = lines.some((line) => MISMATCH.test(line)) && !lines.some((line) => /^(?:- )?Expected\b/.test(line));
+  return isEmptyMismatch || lines.some((line) => NEW_SNAPSHOT.test(line) && !QUOTED.test(line));
+}
+
 /** Whether a report is that of a failed assertion. @param source of the test file */
 export function isAssertion(lines: readonly string[], source: string): boolean {
   if (lines.some((line) => GO_PANIC.test(line) || ((CRASH.test(line) || CAUGHT.test(line)) && !QUOTED.test(line)))) return false;
   return lines.some((line) => {
     if (line.startsWith("--- FAIL") || ASSERTIONS.some((pattern) => pattern.test(line))) return true;
     // Rust prints only the message of an assertion that has one.
-    const [, row, column] = /panicked at \S+:(\d+):(\d+):$/.exec(line) ?? [];
-    return (
-      row !== undefined && /^(?:assert\w*!|panic!|expect_err)/.test(source.split("\n")[Number(row) - 1]?.slice(Number(column) - 1) ?? "")
-    );
+    const offset = panicOffset(line, source);
+    return offset !== undefined && /^(?:assert\w*!|panic!|expect_err)/.test(source.slice(offset));
   });
 }
 

@@ -1,6 +1,6 @@
 /* Reads the output of test runners and compilers. Pure. */
-import { withoutEscapes } from "../../../core/util/text.ts";
 import { MAX_LINE_LENGTH } from "./file-change.ts";
+import { plainLines } from "./plain-output.ts";
 
 export interface MissingReference {
   /** A module is a file or a package. */
@@ -60,7 +60,7 @@ export function missingReferences(output: string): MissingReference[] {
   let failures = 0;
   let hasThrown = false;
   const hasCrashedFile = output.includes("'test failed'");
-  for (const [index, whole] of withoutEscapes(output).split("\n").entries()) {
+  for (const [index, whole] of plainLines(output).entries()) {
     const line = messageOf(whole);
     if (line === "" || IGNORED.test(line)) continue;
     const isHeading = HEADING.test(line) || WRONG_ERROR.test(line);

@@ -1,9 +1,22 @@
 /* Finds the result of one test file, by the names of its tests, or else by comparing the suite with and without it. Pure. */
 import type { FindingRun } from "../../../../generated/gateway/types.ts";
-import { excerpt, shortened, withoutEscapes } from "../../../core/util/text.ts";
-import { type FailedTest, failedTests, filesIn, hasName, isAssertion, isSameStem, originOf, outputLines, QUOTED } from "./failed-tests.ts";
+import { excerpt, shortened } from "../../../core/util/text.ts";
+import {
+  type FailedTest,
+  failedTests,
+  filesIn,
+  hasName,
+  isAssertion,
+  isSameStem,
+  lacksSnapshot,
+  originOf,
+  outputLines,
+  QUOTED,
+} from "./failed-tests.ts";
 import { codeLines, subtract } from "./file-change.ts";
+import { plainLines } from "./plain-output.ts";
 import { type MissingReference, messageOf, referencesIn, THROWN } from "./run-failures.ts";
+import { unwrapsCode } from "./rust-results.ts";
 import { COUNTS, total } from "./test-counts.ts";
 import { testOutline } from "./test-outline.ts";
 import { testPathMatcher } from "./test-paths.ts";
@@ -53,11 +66,12 @@ const OMISSION = /^\[\d+ characters of output omitted\]$/;
 /** Languages whose stack traces `originOf` reads. */
 const TRACED = /\.(?:[cm]?[jt]sx?|py|go|rs)$/;
 const SLIP = "The test fails with an error that is no assertion, and that its output does not trace to the reviewed code.";
+const NO_SNAPSHOT = "The test compares with a snapshot that is not stored, so it fails for any code. It has to state the expected value.";
 const NO_RESULT = "The suite also fails without this test, and shows no separate result for it.";
 
 export function judgeAddedTest(test: AddedTest): AddedTestResult {
   const { source, withTest, withoutTest, isAlone } = test;
-  const whole = withoutEscapes(withTest.output).split("\n");
+  const whole = plainLines(withTest.output);
   const [lines, ofSuite] = [whole.map(messageOf), outputLines(withoutTest.output).map(messageOf)];
   const earlier = isAlone ? [] : ofSuite;
   const known = new Set(earlier.map(withoutNumbers));
@@ -121,16 +135,22 @@ function failuresByOwner({ path, testPaths, isAlone, withTest, withoutTest }: Ad
 }
 
 /** Decides whether the report of a failed test shows a fault of the code. */
-function judgeReport({ path, source, testPaths, withoutTest }: AddedTest, report: readonly string[]): Omit<AddedTestResult, "output"> {
+function judgeReport(
+  { path, source, testPaths, withTest, withoutTest }: AddedTest,
+  report: readonly string[],
+): Omit<AddedTestResult, "output"> {
   const [origin, lines] = [originOf(report), report.map(messageOf)];
   const isCode = (file: string) => !`/${path}`.endsWith(`/${file}`) && !testPathMatcher(testPaths)(file);
   const isFromCode = origin !== undefined && isCode(origin);
+  if (lacksSnapshot(report)) return broken(NO_SNAPSHOT);
   // The code is not at fault for a missing file that the test has passed to it.
   const lack = lackOf(isFromCode ? lines.filter((line) => /no such file/i.test(line)) : lines, source);
   if (lack !== undefined) return lack;
   // A test in Python may catch its own error, and turn it into a failure.
   const caught = originOf(report.slice(0, lines.findIndex((line) => line.startsWith("During handling of the above")) + 1));
   if (isAssertion(report, source) && (caught === undefined || isCode(caught))) return { outcome: "failed" };
+  const isMissingFile = lines.some((line) => /no such file/i.test(line));
+  if (path.endsWith(".rs") && !isMissingFile && unwrapsCode(report, source, withTest.output)) return { outcome: "failed" };
   const errors = lines.filter((line) => THROWN.test(line)).map(withoutNumbers);
   const known = new Set(withoutTest.hasPassed ? [] : outputLines(withoutTest.output).map(messageOf).map(withoutNumbers));
   if (errors.length > 0 && errors.every((line) => known.has(line))) {
