@@ -251,8 +251,6 @@ const schema_8aa546904c18 = {"type":"string","enum":["none","github","slack","st
 
 const schema_99f7d392414a = {"type":"object","properties":{"action":{"type":"string","enum":["wait","ask","switch"]},"to":{"$ref":"spec://protocol/#/$defs/AgentType"}},"required":["action"]};
 
-const schema_9c521ca468b2 = {"type":"object","properties":{"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"confirmUnread":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"way":{"$ref":"spec://protocol/#/$defs/LandingWay"},"maxRounds":{"type":"integer","minimum":0,"maximum":20,"default":3},"maxCost":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"permissions":{"type":"string","enum":["ask","allow","reject"],"default":"ask"},"stopBeforeMerge":{"type":"boolean","default":false},"allowNoChecks":{"type":"boolean","default":false},"bots":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":20},"reviewer":{"$ref":"spec://protocol/#/$defs/AgentType"},"commitMessage":{"type":"string","minLength":1,"maxLength":65536},"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"$ref":"spec://protocol/#/$defs/GithubText"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
-
 const schema_a1c15f938a10 = {"type":"string","enum":["merge","squash","rebase","fastForward"]};
 
 const schema_a5503637e5f9 = {"type":"string","enum":["MON","TUE","WED","THU","FRI","SAT","SUN"]};
@@ -266,6 +264,8 @@ const schema_b287c5f549b7 = {"type":"string","enum":["branch","merge","apply"]};
 const schema_c1090c707069 = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"name":{"$ref":"spec://protocol/#/$defs/SessionName"},"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"},"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"repository":{"anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"source":{"$ref":"spec://protocol/#/$defs/SourceReference"},"branchHint":{"$ref":"spec://protocol/#/$defs/SessionName"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768},"metadata":{"type":"object","additionalProperties":true,"x-max-json-bytes":16384},"instructions":{"$ref":"spec://protocol/#/$defs/SessionInstructions"},"mcpServers":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"mcpServerNames":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerName"},"maxItems":20},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20},"outputSchema":{"type":"object","additionalProperties":true,"x-max-json-bytes":65536},"maxCorrections":{"type":"integer","minimum":0,"maximum":5,"default":2},"permissions":{"type":"string","enum":["reject","allow","ask"],"default":"reject"},"questions":{"type":"string","enum":["dismiss","ask"],"default":"dismiss"},"timeLimitMs":{"type":"integer","minimum":1,"maximum":43200000,"default":3600000}},"required":["text"]};
 
 const schema_ca30926f3506 = {"type":"string","enum":["inbox","email","push","webhook"]};
+
+const schema_d0bc7146ce7a = {"type":"object","properties":{"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"confirmUnread":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"way":{"$ref":"spec://protocol/#/$defs/LandingWay"},"maxRounds":{"type":"integer","minimum":0,"maximum":20,"default":3},"maxCost":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"permissions":{"type":"string","enum":["routine","ask","allow","reject"],"default":"routine"},"stopBeforeMerge":{"type":"boolean","default":false},"allowNoChecks":{"type":"boolean","default":false},"bots":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":20},"reviewer":{"$ref":"spec://protocol/#/$defs/AgentType"},"commitMessage":{"type":"string","minLength":1,"maxLength":65536},"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"$ref":"spec://protocol/#/$defs/GithubText"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
 
 const schema_d59bf77bb137 = {"type":"object","properties":{"interruptId":{"$ref":"spec://protocol/#/$defs/RequestId"},"status":{"type":"string","enum":["resolved","cancelled"]},"payload":{"anyOf":[{"type":"object","additionalProperties":true},{"type":"null"}]}},"required":["interruptId","status"]};
 
@@ -14545,7 +14545,7 @@ if(data.maxRounds === undefined){
 data.maxRounds = 3;
 }
 if(data.permissions === undefined){
-data.permissions = "ask";
+data.permissions = "routine";
 }
 if(data.stopBeforeMerge === undefined){
 data.stopBeforeMerge = false;
@@ -14664,8 +14664,8 @@ if(typeof data5 !== "string"){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((data5 === "ask") || (data5 === "allow")) || (data5 === "reject"))){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_9c521ca468b2.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
+if(!((((data5 === "routine") || (data5 === "ask")) || (data5 === "allow")) || (data5 === "reject"))){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_d0bc7146ce7a.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs15 === errors;

@@ -164,43 +164,50 @@ test.each([
   expect(stopped).toEqual(expected);
 });
 
-test.each(["role", "membership", "API key", "session"])("a job approves nothing more once its member has lost the %s", async (lost) => {
-  const { session, storage, agents, accept, published } = await openTestSessions();
-  const broadcaster = new Broadcaster();
-  vi.spyOn(published, "push").mockImplementation((...committed) => {
-    broadcaster.publish(committed);
-    return 0;
-  });
-  let isLost = false;
-  const lacks = (what: string) => isLost && what === lost;
-  const current = async () => (lacks("membership") ? null : lacks("role") ? memberWithout("session:write") : memberWithout());
-  const apiKeys = { permissionsOf: async () => (lacks("API key") ? [] : ["session:write"]) };
-  const { turnId, begin } = await accept("bob");
-  const sessions = { broadcaster, turns: { acceptTurn: async () => ({ turnId }) } };
-  const waiting = Promise.withResolvers<void>();
-  const result = runJobTurn(stub({ storage, sessions, members: { current }, apiKeys }), {
-    call: stub({ session, membership: memberWithout(), replied: begin }),
-    requester: REQUESTER,
-    id: "job.1",
-    prompt: async () => ({ text: "Go" }),
-    permissions: "allow",
-    isStopped: async () => false,
-    onWaiting: async (isWaiting) => isWaiting && waiting.resolve(),
-    signal: AbortSignal.any([]),
-  });
-  const turn = await agents.next();
-  const ask = () => turn.output.requestPermission({ title: "Run", options: [{ optionId: "yes", name: "Allow", kind: "allow_once" }] });
-  expect(await ask()).toMatchObject({ optionId: "yes" });
-  isLost = true;
-  if (lost === "session") session.record.visibility = "private";
-  const second = ask();
-  expect(await Promise.race([second, waiting.promise.then(() => "waiting")])).toBe("waiting");
-  const [requestId = ""] = session.state.requests.keys();
-  await session.turn.answer(requestId, { dismissed: true }, "ada");
-  expect(await second).toMatchObject({ dismissed: true });
-  turn.complete();
-  await result;
-});
+const LOSSES = ["role", "membership", "API key", "session", "right to approve"];
+const POLICIES = [{ permissions: "allow" }, { permissions: "ask", allows: async () => true }] as const;
+
+test.each(LOSSES.flatMap((lost) => POLICIES.map((policy) => [lost, policy] as const)))(
+  "a job approves nothing more once its member has lost the %s, with %j",
+  async (lost, policy) => {
+    const { session, storage, agents, accept, published } = await openTestSessions();
+    const broadcaster = new Broadcaster();
+    vi.spyOn(published, "push").mockImplementation((...committed) => {
+      broadcaster.publish(committed);
+      return 0;
+    });
+    let isLost = false;
+    const lacks = (what: string) => isLost && what === lost;
+    const current = async () => (lacks("membership") ? null : lacks("role") ? memberWithout("session:write") : memberWithout());
+    const apiKeys = { permissionsOf: async () => (lacks("API key") ? [] : ["session:write"]) };
+    const { turnId, begin } = await accept("bob");
+    const sessions = { broadcaster, turns: { acceptTurn: async () => ({ turnId }) } };
+    const waiting = Promise.withResolvers<void>();
+    const result = runJobTurn(stub({ storage, sessions, members: { current }, apiKeys }), {
+      call: stub({ session, membership: memberWithout(), replied: begin }),
+      requester: REQUESTER,
+      id: "job.1",
+      prompt: async () => ({ text: "Go" }),
+      ...policy,
+      isStopped: async () => false,
+      onWaiting: async (isWaiting) => isWaiting && waiting.resolve(),
+      signal: AbortSignal.any([]),
+    });
+    const turn = await agents.next();
+    const ask = () => turn.output.requestPermission({ title: "Run", options: [{ optionId: "yes", name: "Allow", kind: "allow_once" }] });
+    expect(await ask()).toMatchObject({ optionId: "yes" });
+    isLost = true;
+    if (lost === "session") session.record.visibility = "private";
+    if (lost === "right to approve") vi.spyOn(NO_HOOKS, "approversOf").mockResolvedValueOnce(["role:nobody"]);
+    const second = ask();
+    expect(await Promise.race([second, waiting.promise.then(() => "waiting")])).toBe("waiting");
+    const [requestId = ""] = session.state.requests.keys();
+    await session.turn.answer(requestId, { dismissed: true }, "ada");
+    expect(await second).toMatchObject({ dismissed: true });
+    turn.complete();
+    await result;
+  },
+);
 
 test("a list omits a session that has become private since its row was written", async () => {
   const { storage } = await openTestStorage();

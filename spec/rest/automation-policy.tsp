@@ -33,8 +33,8 @@ model AutomationPolicy {
 }
 
 /**
- * Choices for the landings of an automation. Repairs use `permissions` of its policy, and by default the cost limit of the run. They
- * count towards `maxCostPerDay`.
+ * Choices for the landings of an automation. Repairs use `permissions` of its policy. If that is omitted, they use `reject` with a
+ * webhook or event trigger, and otherwise `routine`. By default they have the cost limit of the run. They count towards `maxCostPerDay`.
  *
  * A merge at a server requires `credential:manage`. The gateway checks that when the automation is saved, started, resumed or imported, and
  * checks the creator's permissions again when the landing starts and merges. An imported automation that lands is paused. Repairs also use

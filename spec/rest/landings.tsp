@@ -115,8 +115,17 @@ model LandingOptions {
   /** Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price. */
   maxCost?: CreditAmount;
 
-  /** Answer to those requests for permission that the session's mode and rules leave open during a repair. `ask` waits for a person. */
-  permissions?: "ask" | "allow" | "reject" = "ask";
+  /**
+   * Answer to those requests for permission that the session's mode and rules leave open during a repair.
+   * - `routine`: allows edits of ordinary files in the working tree, the commands of git that only read, and the repository's accepted
+   *   commands, matched exactly. Anything else waits for a person, including edits of `.git`, hooks, agents' settings, and symlinks that
+   *   lead out. It acts like `ask` if the landing's approver may not approve requests, or if an agent without a sandbox gets comments of
+   *   a pull request.
+   * - `ask`: waits for a person.
+   * - `allow`: allows each request once.
+   * - `reject`: rejects each request.
+   */
+  permissions?: "routine" | "ask" | "allow" | "reject" = "routine";
 
   /**
    * Only for a pull request: if true, it stays open once its checks have passed.

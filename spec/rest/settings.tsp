@@ -36,7 +36,7 @@ interface TenantSettings {
    * The setting `sessions.approvers` lists who may approve permission requests: `session_creator`, `turn_starter` and `role:NAME`. A role
    * has to match exactly. An API key counts as its owner, and a stranger in Slack as the member who lends them permissions.
    *
-   * - Other members cannot run a turn with `permissions: "allow"`, and the requests of their automations wait for an approver.
+   * - Other members cannot run a turn with `permissions: "allow"`, and the requests of their automations and landings wait for an approver.
    * - A mode can stop an agent from asking, so only approvers can change a mode or give a session another agent. Modes that were chosen
    *   earlier stay. For the mode of a session, `turn_starter` means its creator. For the mode of a project, only roles count.
    * - Other members cannot fork a session at a mode that it has left, and their imports reset the settings of sessions that have a mode.

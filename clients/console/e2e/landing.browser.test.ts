@@ -97,7 +97,7 @@ test("a landing opens its pull request after the set-up, keeps its choices after
   await page.getByLabel("Rounds").fill("2");
   const [request] = await Promise.all([page.waitForRequest("**/landings"), button("Try again").click()]);
   const { to: tree } = await call<{ to: string }>("GET", `/sessions/${id}/changes`);
-  const choices = { maxRounds: 2, permissions: "ask", stopBeforeMerge: true, allowNoChecks: true, bots: ["lint[bot]", "helper"] };
+  const choices = { maxRounds: 2, permissions: "routine", stopBeforeMerge: true, allowNoChecks: true, bots: ["lint[bot]", "helper"] };
   expect(request.postDataJSON()).toMatchObject({ ...choices, tree, commitMessage: "Add the login" });
   await page.locator(".landing-bar").getByText("Landing: checking").waitFor();
   await expect.poll(() => host.repository.pulls).toMatchObject([{ title: "Log in" }]);

@@ -12,7 +12,7 @@ import type { SessionOperation } from "../../sessions/directory/owner-calls.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { requireLanding } from "./automation-access.ts";
 import type { AutomationStore } from "./automation-store.ts";
-import { effectivePolicy } from "./policy.ts";
+import { repairPermissionsOf } from "./policy.ts";
 import { expectRuns, type RunStore } from "./run-store.ts";
 
 /**
@@ -41,7 +41,7 @@ export function landRuns({ parts, service }: ReturnType<typeof landingsModule>, 
     await session.workspace.restoreFolder();
     const message = withoutCommands(automation.name);
     if ((await reportingGitErrors(() => commitWork(parts, call, { message, isPublished: false }))) === null) return false;
-    const { permissions } = effectivePolicy(run.definition, run.input);
+    const permissions = repairPermissionsOf(run);
     // The validator has filled in the defaults.
     const request = { ...omitUndefined({ maxCost: run.definition.maxCost }), ...land, permissions } as LandingRequest;
     await service.start(call, request, () => [expectRuns(1, runId, "running"), ...ending], automation.id);

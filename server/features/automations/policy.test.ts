@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Automation, InboxPage, PermissionOption, Session } from "../../../generated/gateway/types.ts";
 import { type ScriptedTurn, scriptedSettings } from "../../agents/testing/scripted-agents.ts";
 import type { Definition } from "./automation.ts";
-import { effectivePolicy, statedPolicy } from "./policy.ts";
+import { effectivePolicy, repairPermissionsOf, statedPolicy } from "./policy.ts";
 import { AUTOMATIONS, AutomatedGateway } from "./testing/automated-gateway.ts";
 
 const OPTIONS: PermissionOption[] = (["allow_always", "allow_once", "reject_once"] as const).map((kind) => ({
@@ -29,6 +29,14 @@ test("text of strangers makes a run read-only, unless the automation says otherw
   // A change stores the stated policy.
   expect(effectivePolicy({ ...former, policy: statedPolicy(former) })).toEqual(ATTENDED);
   expect(effectivePolicy({ ...former, policy: statedPolicy(BASE) })).toEqual(READ_ONLY);
+});
+
+test("the repairs of a run get the default of landings, unless its policy states another value or strangers write its text", () => {
+  const permissionsOf = (fields: Partial<Definition>) => repairPermissionsOf({ definition: { ...BASE, ...fields }, input: {} });
+  expect(permissionsOf({ policy: {} })).toBe("routine");
+  expect(permissionsOf({ policy: { permissions: "ask" } })).toBe("ask");
+  expect(permissionsOf({ ...WEBHOOK, policy: {} })).toBe("reject");
+  expect(permissionsOf(WEBHOOK)).toBe("ask");
 });
 
 test.each([

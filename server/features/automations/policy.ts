@@ -1,5 +1,12 @@
 import { isDeepStrictEqual } from "node:util";
-import type { AgentStep, AutomationPolicy, EffectivePolicy, SessionRestrictions, SettingValues } from "../../../generated/gateway/types.ts";
+import type {
+  AgentStep,
+  AutomationPolicy,
+  EffectivePolicy,
+  NewLanding,
+  SessionRestrictions,
+  SettingValues,
+} from "../../../generated/gateway/types.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import type { Definition, StoredRun } from "./automation.ts";
 import { stepAgent } from "./automation.ts";
@@ -24,6 +31,13 @@ export function effectivePolicy(definition: Definition, input: Run["input"] = {}
   const isExposed = readsStrangers(definition) || "body" in input || "event" in input;
   const { land: _land, ...ofAgents } = definition.policy;
   return { ...(isExposed ? READ_ONLY : ATTENDED), ...ofAgents };
+}
+
+/** Returns `permissions` for the landing of a run. Where the run asks only by default, the landing has its own default. */
+export function repairPermissionsOf({ definition, input }: Run): Required<NewLanding>["permissions"] {
+  const { permissions } = effectivePolicy(definition, input);
+  const isDefault = definition.policy !== undefined && definition.policy.permissions === undefined;
+  return permissions === "ask" && isDefault ? "routine" : permissions;
 }
 
 /** Returns the terms for the agent of a run, or of one of its steps. */

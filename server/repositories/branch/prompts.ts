@@ -20,6 +20,12 @@ export function resolvePrompt(kind: UnfinishedOperation["kind"], conflicts: read
   return `${task} If you cannot run git, only edit the files. ${UNMARKED} ${KEEP_BOTH}${listOf(conflicts)}`;
 }
 
+/** Rewrites the first line of `resolvePrompt` for a turn after which the gateway completes a merge. Other prompts stay as they are. */
+export function withoutGitSteps(prompt: string): string {
+  const task = "Resolve the conflicts by editing the files. Do not stage or commit them: the gateway does that after your turn.";
+  return prompt.replace(/^(A merge has stopped\.|The uncommitted changes conflict with new commits\.) .*/m, `$1 ${task} ${KEEP_BOTH}`);
+}
+
 /** Asks the agent to do an update that the gateway cannot do. @param command of git, without `git` */
 export function updatePrompt(branch: string, command: string, conflicts: readonly string[]): string {
   const task = `Bring the new commits of ${JSON.stringify(branch)} into this branch with \`git ${command}\`, and resolve the conflicts.`;

@@ -1,6 +1,7 @@
 import type { PermissionOption } from "../../../generated/gateway/types.ts";
 import type { AgentPermission } from "../../agents/runtime/agent-runtime.ts";
 import { isRecord } from "../../core/util/objects.ts";
+import { FILTER, plainCommand, portable, RELATIVE_FOLDER, simpleCommands } from "./command-line.ts";
 
 /*
  * The meaning of "always allow". The Agent Client Protocol gives an option only a label, which is also all that the user has agreed to. So
@@ -32,14 +33,6 @@ const MODE_KINDS: readonly unknown[] = ["edit", "delete", "move", "switch_mode"]
 const CODEX_PREFIX = /^Yes, and don't ask again for commands that start with `(.*?)`?$/s;
 const CLAUDE_COMMANDS = /^Yes, and don't ask again for (.+) commands$/s;
 const CLAUDE_TOOL = /^Yes, and don't ask again for (.+?)(?: commands)?$/s;
-
-/** Fields of an input that give a command no further rights. */
-const PLAIN_FIELDS: readonly string[] = ["command", "cwd", "description", "timeout", "run_in_background"];
-/** The next operator or word of a command line. There is none for redirections, substitutions, variables, escapes and comments. */
-const TOKEN = /[ \t]*(?:(&&|\|\||[;|\n])|2>&1(?=[\s;|&]|$)|((?:[\p{L}\p{N}_@%+=:,./*?~^-]|'[^']*(?<!\\)'|"[^"$`\\!]*")+))/uy;
-const RELATIVE_FOLDER = /^(?![/-]|.*\.\.)[\w@./-]+$/;
-/** Commands that only shorten their input. */
-const FILTER = /^(?:(?:head|tail|wc)(?: -[nlc]| -?\d+)*|grep(?: -[iEFvcn]+| -[ABC] ?\d+)* (?:\w+|'[^'-][^']*'|"[^"-][^"]*"))$/;
 
 /** Returns the effect of choosing an option; null if it does not outlast the session. */
 export function grantsOf(request: AgentPermission, option: PermissionOption, workspace: string): Grants | null {
@@ -95,15 +88,6 @@ function toolGrants({ kind, toolName, title }: AgentPermission, input: Record<st
   return { grants: [{ scope: "call", pattern: portable(`${title} ${JSON.stringify(call)}`, workspace) }], isComplete: false };
 }
 
-/** Returns the command of a request that asks only to run it in the workspace; otherwise null. */
-function plainCommand({ kind, input }: AgentPermission, workspace: string): string | null {
-  if (kind !== "execute" || !isRecord(input)) return null;
-  const { command, cwd = "." } = input;
-  const isPlain = Object.entries(input).every(([name, value]) => PLAIN_FIELDS.includes(name) || value === false);
-  const isInside = typeof cwd === "string" && RELATIVE_FOLDER.test(portable(cwd, workspace));
-  return isPlain && isInside && typeof command === "string" ? portable(command, workspace).trim() : null;
-}
-
 /** Whether each simple command of a line is granted, or only changes the folder or shortens output. */
 function coversParts(granted: readonly Grant[], command: string): boolean {
   const isGranted = (part: string) =>
@@ -113,26 +97,10 @@ function coversParts(granted: readonly Grant[], command: string): boolean {
   return parts.some(isGranted) && parts.every((part) => isGranted(part) || isHarmless(part));
 }
 
-/** Splits a command line into its simple commands. Returns none if it has any other syntax, whose effect is not evident. */
 function partsOf(command: string): string[] {
-  const parts: string[][] = [[]];
-  if (command.length > MAX_PATTERN) return [];
-  for (let at = 0; at < command.length; at = TOKEN.lastIndex) {
-    TOKEN.lastIndex = at;
-    const [token, operator, word] = TOKEN.exec(command) ?? [];
-    if (token === undefined) return [];
-    if (operator !== undefined) parts.push([]);
-    if (word !== undefined) parts.at(-1)?.push(word);
-  }
-  return parts.filter((words) => words.length > 0).map((words) => words.join(" "));
+  return simpleCommands(command).map(({ words }) => words.join(" "));
 }
 
 function beginsWith(part: string, prefix: string): boolean {
   return `${part} `.startsWith(`${prefix} `);
-}
-
-/** Replaces the path of the workspace by `.`, because each session has another one. */
-function portable(text: string, workspace: string): string {
-  const path = workspace.replace(/[^\w/]/g, "\\$&");
-  return text.replace(new RegExp(`(?<=^|[\\s"'=])${path}(?=$|[\\s"'/;])`, "g"), ".");
 }

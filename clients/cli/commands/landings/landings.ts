@@ -44,7 +44,12 @@ export const COMMANDS = [
       rounds: { value: "N", about: "maximum number of repairs for each session; may be 0 (default: 3)" },
       "max-cost": { value: "CREDITS", about: "credits that the repairs of each session and their reviews may cost" },
       reviewer: REVIEWER,
-      permissions: { value: "ANSWER", about: "ask, allow or reject, during repairs (default: ask)", choices: ["ask", "allow", "reject"] },
+      permissions: {
+        value: "ANSWER",
+        about:
+          "routine, ask, allow or reject, during repairs (default: routine, which allows edits, reading git, and the repository's commands)",
+        choices: ["routine", "ask", "allow", "reject"],
+      },
       message: { short: "m", value: "TEXT", about: "message of the commit (default: the agent's, or the session's name)" },
       title: { value: "TEXT", about: "title of the pull request" },
       body: { value: "TEXT", about: "description of the pull request in Markdown" },

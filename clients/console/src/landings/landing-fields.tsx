@@ -7,8 +7,15 @@ import { may } from "../gateway/client.ts";
 import { agentChoices } from "../shell/features-in-use.ts";
 import { Choice, FieldRow } from "../ui/fields.tsx";
 import { Checkbox, Field } from "../ui/form.tsx";
+import { SelectField } from "../ui/select-field.tsx";
 
 const WAYS = { folder: "Merge into my folder", remote: "Merge and push", pull_request: "Merge a pull request" };
+const PERMISSIONS = [
+  ["routine", "Allow edits, reading git, and the repository's commands"],
+  ["ask", "Ask me"],
+  ["allow", "Allow everything"],
+  ["reject", "Reject everything"],
+] as const;
 
 /** Returns the ways in which the person may land a session, the most useful one first. */
 export function landingWaysOf({ pullRequest }: Session, { ways, landingWays = [], testCommand }: DeliveryWays): LandingWay[] {
@@ -19,11 +26,11 @@ export function landingWaysOf({ pullRequest }: Session, { ways, landingWays = []
 
 /** Returns the request for the values of a form with `LandingFields`. Pure. */
 export function landingOf(way: LandingWay, values: Partial<Record<string, string>>): NewLanding {
-  const { message, title, body, maxRounds, maxCost, allow, stopBeforeMerge, allowNoChecks, bots, reviewer } = values;
+  const { message, title, body, maxRounds, maxCost, permissions, stopBeforeMerge, allowNoChecks, bots, reviewer } = values;
   return {
     way,
     maxRounds: Number(maxRounds),
-    permissions: allow ? "allow" : "ask",
+    permissions: PERMISSIONS.find(([value]) => value === permissions)?.[0] ?? "routine",
     stopBeforeMerge: stopBeforeMerge === "on",
     allowNoChecks: allowNoChecks === "on",
     ...(message && { commitMessage: message }),
@@ -46,7 +53,7 @@ interface LandingFieldsProps {
 
 /** The way and the limits of a landing. */
 export function LandingFields({ way, ways, hasTests, sessions, preset = {}, onWay }: LandingFieldsProps): JSX.Element {
-  const { maxRounds = 3, maxCost, permissions, stopBeforeMerge = !may("credential:manage"), allowNoChecks, bots } = preset;
+  const { maxRounds = 3, maxCost, permissions = "routine", stopBeforeMerge = !may("credential:manage"), allowNoChecks, bots } = preset;
   const [reviewer, setReviewer] = useState(preset.reviewer ?? "");
   const hasPrice = agents.value?.some(({ agentType, pricing }) => pricing && sessions.some((each) => each.agentType === agentType));
   return (
@@ -67,9 +74,7 @@ export function LandingFields({ way, ways, hasTests, sessions, preset = {}, onWa
         />
       )}
       <input type="hidden" name="reviewer" value={reviewer} />
-      <Checkbox name="allow" defaultChecked={permissions === "allow"}>
-        Let the agent repair without asking for permission
-      </Checkbox>
+      <SelectField label="Requests for permission during a repair" name="permissions" value={permissions} choices={PERMISSIONS} />
       {way === "pull_request" && (
         <>
           <Checkbox name="stopBeforeMerge" defaultChecked={stopBeforeMerge}>

@@ -1306,8 +1306,8 @@ export interface Automation {
 export type AutomationId = string;
 
 /**
- * Choices for the landings of an automation. Repairs use `permissions` of its policy, and by default the cost limit of the run. They
- * count towards `maxCostPerDay`.
+ * Choices for the landings of an automation. Repairs use `permissions` of its policy. If that is omitted, they use `reject` with a
+ * webhook or event trigger, and otherwise `routine`. By default they have the cost limit of the run. They count towards `maxCostPerDay`.
  *
  * A merge at a server requires `credential:manage`. The gateway checks that when the automation is saved, started, resumed or imported, and
  * checks the creator's permissions again when the landing starts and merges. An imported automation that lands is paused. Repairs also use
@@ -6458,8 +6458,17 @@ export interface NewLanding {
   maxRounds?: number;
   /** Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price. */
   maxCost?: CreditAmount;
-  /** Answer to those requests for permission that the session's mode and rules leave open during a repair. `ask` waits for a person. */
-  permissions?: "ask" | "allow" | "reject";
+  /**
+   * Answer to those requests for permission that the session's mode and rules leave open during a repair.
+   * - `routine`: allows edits of ordinary files in the working tree, the commands of git that only read, and the repository's accepted
+   * commands, matched exactly. Anything else waits for a person, including edits of `.git`, hooks, agents' settings, and symlinks that
+   * lead out. It acts like `ask` if the landing's approver may not approve requests, or if an agent without a sandbox gets comments of
+   * a pull request.
+   * - `ask`: waits for a person.
+   * - `allow`: allows each request once.
+   * - `reject`: rejects each request.
+   */
+  permissions?: "routine" | "ask" | "allow" | "reject";
   /**
    * Only for a pull request: if true, it stays open once its checks have passed.
    *

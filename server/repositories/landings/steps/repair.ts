@@ -6,9 +6,11 @@ import { costOf } from "../../../sessions/api/background/turn-outcome.ts";
 import { isAncestor, treeOf } from "../../../sessions/git/store-queries.ts";
 import { upToDateQuery } from "../../../sessions/history/history.ts";
 import { readLastMessage } from "../../../sessions/history/turn-report.ts";
+import { withoutGitSteps } from "../../branch/prompts.ts";
 import { abbreviatedPaths } from "../../git-commands.ts";
 import { costLimit, type LandingEvent } from "../landing-machine.ts";
 import { candidateOf, type StoredLanding, subjectWith } from "../stored-landing.ts";
+import { repairPermissions } from "./repair-permissions.ts";
 import { expectUnchanged, Hold, type Step } from "./step.ts";
 
 const RULES =
@@ -52,6 +54,7 @@ async function runTurn(step: Step): Promise<JobTurnResult> {
     if (isAsking) return "The agent waits for an answer in its session.";
     return session.state.pause === null ? undefined : "The repair waits until the agent's usage limit is reset.";
   };
+  const { advice, ...policy } = repairPermissions(step);
   // The turn can take hours, in which the session must be free to move to another gateway.
   session.runningRequests--;
   return runJobTurn(parts, {
@@ -60,11 +63,12 @@ async function runTurn(step: Step): Promise<JobTurnResult> {
     id: `${landing.id}.${key.step}`,
     prompt: async (isRepeated) => {
       await expectSpace(step, "Free some space, and approve again.");
+      const update = withoutGitSteps((await updateBranch(step, isRepeated)) ?? "");
       const rejections = (landing.rejections ?? []).map((comment) => `${REJECTED}\n${withoutFileMentions(comment)}`);
-      const paragraphs = [await updateBranch(step, isRepeated), withoutFileMentions(landing.repair?.prompt ?? ""), RULES, ...rejections];
+      const paragraphs = [update, withoutFileMentions(landing.repair?.prompt ?? ""), RULES, advice, ...rejections];
       return { text: paragraphs.filter(Boolean).join("\n\n"), writtenBy: "gateway" };
     },
-    permissions: landing.options.permissions,
+    ...policy,
     usage: landing.repair?.usageBefore,
     maxCost: costLimit(landing),
     countToday: automationId === undefined ? undefined : (cost) => countToday(step, automationId, cost),

@@ -5,7 +5,7 @@ import { WITHHELD_REASON, withholdsAccounts } from "../../credential-scope.ts";
 import { readTurnDuration, upToDateQuery, type WorkEnd } from "../../history/history.ts";
 import type { SessionCall } from "../../session-call.ts";
 import { type MemberCallParts, memberCall, type Requester } from "./member-call.ts";
-import { answerByPolicy, type RequestPolicy } from "./request-policy.ts";
+import type { SelectivePolicy } from "./request-policy.ts";
 import { type AgentTurnResult, addUsage, costOf, needsRestart, turnOutcome } from "./turn-outcome.ts";
 import { findTurn, runSupervised, type SupervisorParts } from "./turn-supervisor.ts";
 
@@ -27,7 +27,7 @@ interface JobTurnParts extends Pick<SupervisorParts, "storage">, MemberCallParts
 }
 
 /** A turn that a comparison, a review or a landing runs for a member. */
-export interface JobTurn {
+export interface JobTurn extends Omit<SelectivePolicy, "questions"> {
   readonly call: SessionCall;
   /** Origin of `call`. Its access is checked again before each answer to a request of the agent. */
   readonly requester: Requester;
@@ -35,7 +35,6 @@ export interface JobTurn {
   readonly id: string;
   /** Called only if the turn has not been accepted yet. @param isRepeated whether a restart has ended an earlier start */
   readonly prompt: (isRepeated: boolean) => Promise<Pick<NewTurn, "text" | "attachments" | "writtenBy">>;
-  readonly permissions: RequestPolicy["permissions"];
   /** Usage of earlier turns, to which that of this one is added. */
   readonly usage?: TurnUsage | undefined;
   /** Millionths of a credit beyond which the turn is stopped, and fails. `usage` counts. */
@@ -99,21 +98,19 @@ async function isUsedUp({ countToday }: JobTurn, cost: number): Promise<boolean>
 /** @param earlier cost before this start, in millionths of a credit */
 async function runOnce(parts: JobTurnParts, turn: JobTurn, start: number, maxCost: number, earlier: number): Promise<Ends> {
   const { storage, sessions } = parts;
-  const { call, permissions, isStopped, signal: interrupted } = turn;
+  const { call, permissions, allows, isStopped, signal: interrupted } = turn;
   const { session } = call;
   const clientTurnId = `${turn.id}.${start}`;
   const isUnwanted = (await isStopped()) || (await isUsedUp(turn, earlier));
   if (isUnwanted && (await findTurn(storage, session, clientTurnId)) === undefined) return NOT_RUN;
-  const policy = { permissions, questions: permissions === "ask" ? "ask" : "dismiss" } as const;
+  const policy = { permissions, allows, questions: permissions === "ask" ? "ask" : "dismiss" } as const;
   const prompt = () => turn.prompt(start > 1);
   const warn = (error: unknown) => call.logger.warn({ sessionId: session.record.id, error }, "following the turn of a job failed");
-  const onChange = () =>
-    void turn.onWaiting?.([...session.state.requests.values()].some((request) => answerByPolicy(request, policy) === null)).catch(warn);
-  const onUnanswered = () => void (session.state.requests.size > 0 && turn.onWaiting?.(true).catch(warn));
+  const onSettled = () => void turn.onWaiting?.(session.state.requests.size > 0).catch(warn);
   const currentCall = () => memberCall(parts, session, turn.requester, turn.id);
   const overspent = new AbortController();
   const onSpent = (credits: string) =>
     void turn.countToday?.(earlier + toMicros(credits)).then((left) => left < 0 && overspent.abort(), warn);
-  const supervised = { clientTurnId, prompt, policy, currentCall, maxCost, isStopped, interrupted, onChange, onUnanswered };
+  const supervised = { clientTurnId, prompt, policy, currentCall, maxCost, isStopped, interrupted, onSettled };
   return runSupervised({ ...sessions, storage }, call, { ...supervised, onSpent, stop: overspent.signal });
 }

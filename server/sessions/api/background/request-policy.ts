@@ -1,4 +1,5 @@
 import type { TurnRequest } from "../../../../generated/gateway/types.ts";
+import type { AgentPermission } from "../../../agents/runtime/agent-runtime.ts";
 import type { RequestAnswer } from "../../../agents/runtime/turn-outcome.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { SessionRuntime } from "../../runtime/session-runtime.ts";
@@ -8,10 +9,16 @@ import { nullIfDenied } from "./member-call.ts";
 
 export type RequestPolicy = Required<Pick<TurnRequest, "permissions" | "questions">>;
 
+/** A policy with exceptions. */
+export interface SelectivePolicy extends RequestPolicy {
+  /** Selects requests that are allowed once, although `permissions` leaves them open. */
+  readonly allows?: ((request: AgentPermission) => Promise<boolean>) | undefined;
+}
+
 const DISMISSED: RequestAnswer = { dismissed: true };
 
 /** Returns the answer to a request of the agent; null to leave it open. Never chooses an option that would outlast the turn. Pure. */
-export function answerByPolicy(request: OpenRequest, { permissions, questions }: RequestPolicy): RequestAnswer | null {
+function answerByPolicy(request: OpenRequest, { permissions, questions }: RequestPolicy): RequestAnswer | null {
   if (request.type === "question_requested") return questions === "ask" ? null : DISMISSED;
   if (permissions === "ask") return null;
   const optionOf = (wanted: string) => request.options.find(({ kind }) => kind === wanted);
@@ -20,33 +27,39 @@ export function answerByPolicy(request: OpenRequest, { permissions, questions }:
   return option === undefined ? DISMISSED : { dismissed: false, optionId: option.optionId };
 }
 
+async function answerByException(request: OpenRequest, { allows }: SelectivePolicy): Promise<RequestAnswer | null> {
+  if (request.type !== "permission_requested") return null;
+  const once = request.options.find(({ kind }) => kind === "allow_once");
+  return once !== undefined && (await allows?.(request)) ? { dismissed: false, optionId: once.optionId } : null;
+}
+
 /** Returns a call in the name of the member for whom a turn runs. @throws GatewayError if they or their API key have lost access */
 export type CurrentCall = () => Promise<SessionCall>;
 
 /**
- * Answers the open requests of a turn in the name of its member, as far as the policy does. Returns false if the member has lost access:
- * the requests then stay open for somebody else.
+ * Answers the open requests of a turn in the name of its member, as far as the policy does. If the member has lost access or may not
+ * approve, the requests stay open for somebody else.
  */
 export async function answerRequests(
   session: SessionRuntime,
   turnId: string,
-  policy: RequestPolicy,
+  policy: SelectivePolicy,
   currentCall: CurrentCall,
-): Promise<boolean> {
+): Promise<void> {
+  const answers: { requestId: string; answer: RequestAnswer }[] = [];
   // A request that arrives during the check of access needs its own check.
-  const answers = [...session.state.requests.values()].flatMap((request) => {
-    const answer = request.turnId === turnId ? answerByPolicy(request, policy) : null;
-    return answer === null ? [] : [{ requestId: request.requestId, answer }];
-  });
-  if (answers.length === 0) return true;
-  const call = await currentCall().catch(nullIfDenied);
-  if (call === null) return false;
-  for (const { requestId, answer } of answers) {
+  for (const request of [...session.state.requests.values()].filter((open) => open.turnId === turnId)) {
+    const answer = answerByPolicy(request, policy) ?? (await answerByException(request, policy));
+    if (answer !== null) answers.push({ requestId: request.requestId, answer });
+  }
+  const call = answers.length === 0 ? null : await currentCall().catch(nullIfDenied);
+  if (call === null) return;
+  const sent = answers.map(({ requestId, answer }) =>
     session.turn.answer(requestId, { ...answer, byPolicy: true }, call.membership.userId).catch((error: unknown) => {
       // It was answered already, or waits for somebody who may approve.
       const isExpected = error instanceof GatewayError && ["QUESTION_NOT_FOUND", "FORBIDDEN"].includes(error.code);
       if (!isExpected) call.logger.warn({ sessionId: session.record.id, error }, "answering a request by policy failed");
-    });
-  }
-  return true;
+    }),
+  );
+  await Promise.all(sent);
 }

@@ -14,7 +14,7 @@ import { isOpenTurn, stopTurn } from "../../runtime/stop-turns.ts";
 import type { SessionCall } from "../../session-call.ts";
 import { isWorking } from "../../state/session-state.ts";
 import type { TurnsService } from "../turns-service.ts";
-import { answerRequests, type CurrentCall, type RequestPolicy } from "./request-policy.ts";
+import { answerRequests, type CurrentCall, type SelectivePolicy } from "./request-policy.ts";
 import { costOf, cutShort, workEnd } from "./turn-outcome.ts";
 
 const OF_INTEREST = /^\{"type":"(?:turn_complete|turn_stopped|turn_error|usage\.updated)"/;
@@ -43,7 +43,7 @@ interface Supervision {
 type Prompt = Pick<NewTurn, "text" | "attachments" | "writtenBy">;
 
 /** A turn for `runSupervised`. */
-interface SupervisedTurn extends Pick<Supervision, "interrupted" | "onSpent">, Partial<Pick<Supervision, "stop" | "onChange">> {
+interface SupervisedTurn extends Pick<Supervision, "interrupted" | "onSpent">, Partial<Pick<Supervision, "stop">> {
   readonly clientTurnId: string;
   /** Called only if the turn has not been accepted yet. */
   readonly prompt: () => Promise<Prompt>;
@@ -52,11 +52,11 @@ interface SupervisedTurn extends Pick<Supervision, "interrupted" | "onSpent">, P
   /** Checked once after the start, because a stop during the acceptance has found no turn. */
   readonly isStopped?: () => Promise<boolean>;
   /** Undefined if people answer all requests. */
-  readonly policy: RequestPolicy | undefined;
+  readonly policy: SelectivePolicy | undefined;
   /** Called before each answer by the policy. */
   readonly currentCall: CurrentCall;
-  /** Called if requests that the policy would answer stay open, because the check of access has failed. */
-  readonly onUnanswered?: () => void;
+  /** Called after a change of the requests or the queue, once the policy has given its answers. Open requests then wait for a person. */
+  readonly onSettled?: () => void;
   /** Millionths of a credit beyond which the turn is stopped. */
   readonly maxCost: number;
 }
@@ -231,8 +231,11 @@ export async function runSupervised(
   const [overspent, stopped] = [new AbortController(), new AbortController()];
   const supervisor = new TurnSupervisor(parts, call.session);
   const warn = (error: unknown) => call.logger.warn({ sessionId: call.session.record.id, error }, "checking access for a policy failed");
+  let [answering, isOver] = [0, false];
   const answer = async (turnId: string) => {
-    if (policy && !(await answerRequests(call.session, turnId, policy, turn.currentCall).catch(warn))) turn.onUnanswered?.();
+    answering++;
+    if (policy) await answerRequests(call.session, turnId, policy, turn.currentCall).catch(warn);
+    if (--answering === 0 && !isOver) turn.onSettled?.();
   };
   try {
     const earlier = await findTurn(parts.storage, call.session, clientTurnId);
@@ -252,10 +255,7 @@ export async function runSupervised(
           turn.onSpent?.(fromMicros(spent));
           if (spent > turn.maxCost) overspent.abort();
         },
-        onChange() {
-          void answer(supervisor.turnId ?? turnId);
-          turn.onChange?.();
-        },
+        onChange: () => void answer(supervisor.turnId ?? turnId),
       });
       const [end] = await Promise.all([ending, turn.isStopped?.().then((isStopped) => isStopped && stopped.abort())]);
       ends.push(end);
@@ -266,6 +266,7 @@ export async function runSupervised(
       await onAccepted?.(turnId);
     }
   } finally {
+    isOver = true;
     supervisor.close();
   }
 }

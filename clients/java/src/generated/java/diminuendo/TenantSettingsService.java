@@ -25,7 +25,7 @@ public final class TenantSettingsService {
    * <p>The setting {@code sessions.approvers} lists who may approve permission requests: {@code session_creator}, {@code turn_starter} and {@code role:NAME}. A role
    * has to match exactly. An API key counts as its owner, and a stranger in Slack as the member who lends them permissions.
    * <ul>
-   * <li>Other members cannot run a turn with {@code permissions: "allow"}, and the requests of their automations wait for an approver.
+   * <li>Other members cannot run a turn with {@code permissions: "allow"}, and the requests of their automations and landings wait for an approver.
    * <li>A mode can stop an agent from asking, so only approvers can change a mode or give a session another agent. Modes that were chosen earlier stay. For the mode of a session, {@code turn_starter} means its creator. For the mode of a project, only roles count.
    * <li>Other members cannot fork a session at a mode that it has left, and their imports reset the settings of sessions that have a mode.
    * <li>While the configuration store is unavailable, the list that the gateway read last applies. If it has read none, approvals and changes of modes fail.

@@ -6177,7 +6177,7 @@ class LandingsOperations:
         way: Optional[LandingWay] = None,
         max_rounds: Optional[int] = None,
         max_cost: Optional[CreditAmount] = None,
-        permissions: Optional[Literal["ask", "allow", "reject"]] = None,
+        permissions: Optional[Literal["routine", "ask", "allow", "reject"]] = None,
         stop_before_merge: Optional[bool] = None,
         allow_no_checks: Optional[bool] = None,
         bots: Optional[Sequence[ReviewerName]] = None,
@@ -6217,7 +6217,14 @@ class LandingsOperations:
         - way: One of `landingWays` of the session's ways to deliver; by default the first.
         - max_rounds: Maximum number of the agent's turns, for conflicts, failures and comments together.
         - max_cost: Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price.
-        - permissions: Answer to those requests for permission that the session's mode and rules leave open during a repair. `ask` waits for a person.
+        - permissions: Answer to those requests for permission that the session's mode and rules leave open during a repair.
+          - `routine`: allows edits of ordinary files in the working tree, the commands of git that only read, and the repository's accepted
+          commands, matched exactly. Anything else waits for a person, including edits of `.git`, hooks, agents' settings, and symlinks that
+          lead out. It acts like `ask` if the landing's approver may not approve requests, or if an agent without a sandbox gets comments of
+          a pull request.
+          - `ask`: waits for a person.
+          - `allow`: allows each request once.
+          - `reject`: rejects each request.
         - stop_before_merge: Only for a pull request: if true, it stays open once its checks have passed.
 
           Such a landing does not need `credential:manage`.
@@ -8999,7 +9006,7 @@ class TenantSettingsOperations:
         The setting `sessions.approvers` lists who may approve permission requests: `session_creator`, `turn_starter` and `role:NAME`. A role
         has to match exactly. An API key counts as its owner, and a stranger in Slack as the member who lends them permissions.
 
-        - Other members cannot run a turn with `permissions: "allow"`, and the requests of their automations wait for an approver.
+        - Other members cannot run a turn with `permissions: "allow"`, and the requests of their automations and landings wait for an approver.
         - A mode can stop an agent from asking, so only approvers can change a mode or give a session another agent. Modes that were chosen
         earlier stay. For the mode of a session, `turn_starter` means its creator. For the mode of a project, only roles count.
         - Other members cannot fork a session at a mode that it has left, and their imports reset the settings of sessions that have a mode.

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Choices for the landings of an automation. Repairs use {@code permissions} of its policy, and by default the cost limit of the run. They
- * count towards {@code maxCostPerDay}.
+ * Choices for the landings of an automation. Repairs use {@code permissions} of its policy. If that is omitted, they use {@code reject} with a
+ * webhook or event trigger, and otherwise {@code routine}. By default they have the cost limit of the run. They count towards {@code maxCostPerDay}.
  * <p>A merge at a server requires {@code credential:manage}. The gateway checks that when the automation is saved, started, resumed or imported, and
  * checks the creator's permissions again when the landing starts and merges. An imported automation that lands is paused. Repairs also use
  * {@code git} and {@code hosts} of the run.

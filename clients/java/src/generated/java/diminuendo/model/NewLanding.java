@@ -13,7 +13,14 @@ import java.util.List;
  * @param way One of {@code landingWays} of the session's ways to deliver; by default the first. See {@link LandingWay}. Optional.
  * @param maxRounds Maximum number of the agent's turns, for conflicts, failures and comments together. Default: {@code 3}. Optional.
  * @param maxCost Credits that these turns may cost together. Fails with {@code INVALID_MESSAGE} if the agent has no price. Optional.
- * @param permissions Answer to those requests for permission that the session's mode and rules leave open during a repair. {@code ask} waits for a person. Values: {@code ask}, {@code allow}, {@code reject}. Default: {@code "ask"}. Optional.
+ * @param permissions Answer to those requests for permission that the session's mode and rules leave open during a repair.
+ * <ul>
+ * <li>{@code routine}: allows edits of ordinary files in the working tree, the commands of git that only read, and the repository's accepted commands, matched exactly. Anything else waits for a person, including edits of {@code .git}, hooks, agents' settings, and symlinks that lead out. It acts like {@code ask} if the landing's approver may not approve requests, or if an agent without a sandbox gets comments of a pull request.
+ * <li>{@code ask}: waits for a person.
+ * <li>{@code allow}: allows each request once.
+ * <li>{@code reject}: rejects each request.
+ * </ul>
+ * <p>Default: {@code "routine"}. Optional.
  * @param stopBeforeMerge Only for a pull request: if true, it stays open once its checks have passed.
  * <p>Such a landing does not need {@code credential:manage}.
  * <p>Default: {@code false}. Optional.
@@ -79,7 +86,16 @@ public record NewLanding(
     public Builder maxRounds(long value) { this.maxRounds = value; return this; }
     /** Credits that these turns may cost together. Fails with {@code INVALID_MESSAGE} if the agent has no price. Optional. */
     public Builder maxCost(String value) { this.maxCost = value; return this; }
-    /** Answer to those requests for permission that the session's mode and rules leave open during a repair. {@code ask} waits for a person. Values: {@code ask}, {@code allow}, {@code reject}. Default: {@code "ask"}. Optional. */
+    /**
+     * Answer to those requests for permission that the session's mode and rules leave open during a repair.
+     * <ul>
+     * <li>{@code routine}: allows edits of ordinary files in the working tree, the commands of git that only read, and the repository's accepted commands, matched exactly. Anything else waits for a person, including edits of {@code .git}, hooks, agents' settings, and symlinks that lead out. It acts like {@code ask} if the landing's approver may not approve requests, or if an agent without a sandbox gets comments of a pull request.
+     * <li>{@code ask}: waits for a person.
+     * <li>{@code allow}: allows each request once.
+     * <li>{@code reject}: rejects each request.
+     * </ul>
+     * <p>Default: {@code "routine"}. Optional.
+     */
     public Builder permissions(String value) { this.permissions = value; return this; }
     /**
      * Only for a pull request: if true, it stays open once its checks have passed.
