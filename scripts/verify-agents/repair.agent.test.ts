@@ -1,5 +1,5 @@
-import { expect, onTestFinished } from "vitest";
-import type { PermissionRequested } from "../../clients/typescript/src/index.ts";
+import { expect, onTestFinished, vi } from "vitest";
+import type { Landing, PermissionRequested } from "../../clients/typescript/src/index.ts";
 import { sh } from "../../server/repositories/deliveries/testing/test-review.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import type { Step } from "./model/scripted-model.ts";
@@ -41,14 +41,18 @@ async function repairConflict(agent: AgentName, modeId: string): Promise<void> {
   session.decide = (request) => new Promise(() => requests.push(request));
   const landingId = (await rest.landings.create({ sessionId, body: { commitMessage: "Ours" } })).body.id;
   const landing = async () => (await rest.landings.read({ sessionId, landingId })).body;
-  await expect.poll(landing, PATIENT).toMatchObject({ message: "The agent waits for an answer in its session." });
+  const until = (isReached: (landing: Landing) => boolean) =>
+    vi.waitUntil(() => landing().then((now) => (now.state === "held" || isReached(now)) && now), PATIENT);
+  const waiting = await until(({ message }) => message === "The agent waits for an answer in its session.");
+  expect(waiting.state, waiting.message).toBe("repairing");
   // Only the edit in `.git` waits for a person.
   const { requestId = "", locations, options = [] } = requests.at(-1) ?? {};
   expect(locations).toMatchObject([{ path: ".git/note" }]);
   expect(requests.slice(0, -1).map(({ kind }) => kind)).toEqual(expect.arrayContaining(["edit", "execute"]));
   expect(["checked-2", "UU notes.txt", "Run the test command"].filter((text) => !wasSent(model, text))).toEqual([]);
   await session.joined.answer(requestId, { optionId: options.find(({ kind }) => kind === "allow_once")?.optionId ?? "" });
-  await expect.poll(landing, PATIENT).toMatchObject({ state: "landed", repairs: 1 });
+  const ended = await until(({ state }) => state === "landed");
+  expect(ended, ended.message).toMatchObject({ state: "landed", repairs: 1 });
   expect(await sh(location, "cat notes.txt; ls -A")).toBe("Notes\nOurs\nTheirs\n.git\ncheck.sh\nnotes.txt");
 }
 

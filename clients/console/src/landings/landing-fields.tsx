@@ -11,7 +11,7 @@ import { SelectField } from "../ui/select-field.tsx";
 
 const WAYS = { folder: "Merge into my folder", remote: "Merge and push", pull_request: "Merge a pull request" };
 const PERMISSIONS = [
-  ["routine", "Allow edits, reading git, and the repository's commands"],
+  ["routine", "Allow edits, tests and reading git"],
   ["ask", "Ask me"],
   ["allow", "Allow everything"],
   ["reject", "Reject everything"],

@@ -1,7 +1,7 @@
 import { fenced } from "../../../core/util/escaping.ts";
 import type { JobTurn } from "../../../sessions/api/background/job-turn.ts";
 import { READING_SUBCOMMANDS } from "../../permission-rules/reading-git.ts";
-import { isRoutine } from "../../permission-rules/routine-requests.ts";
+import { isRoutine } from "../routine-requests.ts";
 import type { Step } from "./step.ts";
 
 /** The policy for the requests of a repair. */

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { AgentPermission } from "../../agents/runtime/agent-runtime.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import { askToRun } from "../permission-rules/testing/requests.ts";
 import { isRoutine } from "./routine-requests.ts";
-import { askToRun } from "./testing/requests.ts";
 
 const COMMANDS = ["npm test", "cd web && npm ci", "CI=1 go test $(go list ./...) > log"];
 const runs = (command: string, input?: object) =>

@@ -6,9 +6,9 @@ import type { AgentPermission } from "../../agents/runtime/agent-runtime.ts";
 import { fieldsOf } from "../../core/util/objects.ts";
 import { nullIfMissing, relativeToWorkspace, resolveInside } from "../../files/workspace/workspace-path.ts";
 import { isHook } from "../../sessions/changes/changes-operations.ts";
+import { FILTER, plainCommand, type SimpleCommand, simpleCommands } from "../permission-rules/command-line.ts";
+import { isReadingGit } from "../permission-rules/reading-git.ts";
 import { ALL_ENTRIES, isAmong } from "../trust/program-files.ts";
-import { FILTER, plainCommand, type SimpleCommand, simpleCommands } from "./command-line.ts";
-import { isReadingGit } from "./reading-git.ts";
 
 /** The facts of a session that decide which of its requests are routine. */
 export interface RoutineScope {
