@@ -66,7 +66,7 @@ test("one turn gets the failures and the comments of writers and named bots, and
 });
 
 test.each([
-  ["tests_changed", "echo true > tests/invoice.sh"],
+  ["unread", "echo true > tests/invoice.sh"],
   ["protected_files", "mkdir -p .github/workflows; echo 'on: []' > .github/workflows/CI.yml"],
 ])("the repair of a check is held for %s, and is not pushed", async (reason, repair) => {
   const { report, until, head } = await begin({}, {}, repair);

@@ -41,7 +41,14 @@ export type LandingEvent = Facts &
         readonly discardId?: string | undefined;
       }
     | { readonly type: "admitted" }
-    | { readonly type: "prepared"; readonly candidate: Candidate; readonly conflicts: readonly string[]; readonly areCommitted?: true }
+    | {
+        readonly type: "prepared";
+        readonly candidate: Candidate;
+        readonly conflicts: readonly string[];
+        readonly areCommitted?: true;
+        /** With conflicts: whether the two sides explain the earlier repairs, so that the next one is compared with their result. */
+        readonly isExplained?: boolean;
+      }
     | { readonly type: "review_running" }
     | { readonly type: "review_ended" }
     | { readonly type: "findings_read" }
@@ -336,7 +343,8 @@ function testFindingsFirst(landing: StoredLanding): void {
   if (landing.phase !== "prepare") restart(landing);
 }
 
-function resolveConflicts(landing: StoredLanding, { conflicts, areCommitted }: LandingEvent & { type: "prepared" }): void {
+function resolveConflicts(landing: StoredLanding, { conflicts, areCommitted, isExplained }: LandingEvent & { type: "prepared" }): void {
+  if (isExplained) landing.cleared = landing.work.head;
   landing.conflicted = [...new Set([...(landing.conflicted ?? []), ...conflicts])];
   const cause = areCommitted ? "Conflict markers were committed" : `The work conflicted with ${landing.base}`;
   const named = abbreviatedPaths(conflicts.map((path) => JSON.stringify(path)));

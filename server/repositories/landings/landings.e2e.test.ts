@@ -35,18 +35,29 @@ test("a repair that passes only by a weaker test is held, shows what it has chan
   await sh(folder, `${RENAME}; git commit -qam Rename`);
   await api.land(id);
   const held = await api.until(id);
-  expect(held).toMatchObject({ state: "held", reason: "tests_changed", message: expect.stringContaining("the approved tests fail") });
+  expect(held).toMatchObject({ state: "held", reason: "unread", message: expect.stringContaining("tests/invoice.sh") });
   expect(await entriesOf(folder)).toEqual(["Rename"]);
   const { items, from, to } = await api.call<ChangedFilePage>(
     "GET",
     `/sessions/${id}/changes?scope=since&checkpoint=${held.approvedCheckpoint}`,
   );
   expect(items.map(({ path }) => path)).toEqual(["tests/invoice.sh"]);
+  expect(held.unread).toMatchObject({ to, tree: to });
   expect((await api.events(id, "commit.created")).at(-1)).toMatchObject({ subject: "Work (repair 1)", doneBy: "gateway" });
   expect(await api.approve(id, { tree: from })).toMatchObject({ code: "CONFLICT" });
   expect(await api.approve(id, { tree: to })).toMatchObject({ round: 0 });
   expect(await api.until(id)).toMatchObject({ state: "landed", repairs: 1 });
   expect(await entriesOf(folder)).toEqual(["Rename", "Work"]);
+});
+
+test("what a repair has committed and then removed does not reach the history of the base", async () => {
+  const { folder, ...api } = await startLanding();
+  const commit = "git add -A; git -c user.name=Agent -c user.email=agent@example.com commit -qm";
+  const id = await api.work("echo Two >> notes.txt", `sed -i '/^[<=>]/d' notes.txt; touch hidden; ${commit} One; rm hidden; ${commit} Two`);
+  await sh(folder, "echo One >> notes.txt; git commit -qam Notes");
+  await api.land(id);
+  expect(await api.until(id)).toMatchObject({ state: "landed", repairs: 1 });
+  expect(await sh(folder, "git log --full-history --format=%s -- hidden; cat notes.txt")).toBe("Notes\nTwo\nOne");
 });
 
 /** Returns a script that waits until `open` is called. */

@@ -1,8 +1,10 @@
 /* Compares the repaired work with the cleared one. Both are merged with the same base, so that only the repairs differ. */
 import { isHook } from "../../../sessions/changes/changes-operations.ts";
 import { changedPaths } from "../../../sessions/changes/tree-diff.ts";
-import { type MergedTree, mergeTree } from "../../../sessions/changes/trees.ts";
+import type { MergedTree } from "../../../sessions/changes/trees.ts";
+import { isAncestor, mergeBase, treeOf } from "../../../sessions/git/store-queries.ts";
 import { abbreviatedPaths } from "../../git-commands.ts";
+import { unexplained } from "../explained/explained-tree.ts";
 import { type Candidate, clearedOf, type Unread } from "../stored-landing.ts";
 import { Hold, type Step } from "./step.ts";
 
@@ -18,11 +20,20 @@ export async function expectUnprotected({ parts, key, session, workspace }: Step
     throw new Hold("protected_files", `The repair has changed hooks, CI files or installed packages: ${abbreviatedPaths(paths)}.`);
 }
 
+/** Whether the two sides explain the work, as the merge of the cleared commit with that commit of the base which the work contains. */
+export async function isExplained({ landing, workspace }: Step, base: string): Promise<boolean> {
+  const [cleared, { head }] = [clearedOf(landing), landing.work];
+  if (cleared === head) return true;
+  const store = await workspace.store();
+  const contained = await mergeBase(store.git, head, base);
+  return contained !== null && (await unexplained(store, cleared, contained, await treeOf(store.git, head))) === undefined;
+}
+
 /** Returns the changes since the cleared commit that the two sides do not explain; undefined if there are none. */
-export async function findUnread({ landing, workspace }: Step, { base, tree }: Candidate): Promise<Unread | undefined> {
-  if (clearedOf(landing) === landing.work.head) return undefined;
-  const { git } = await workspace.store();
-  const merged = await mergeTree(await workspace.store(), clearedOf(landing), base.commit);
-  const paths = [...new Set([...(await changedPaths(git, merged.tree, tree)).map(({ path }) => path), ...merged.conflicts])];
-  return paths.length === 0 ? undefined : { from: merged.tree, to: tree, paths };
+export async function findUnread(step: Step, { base, tree }: Candidate): Promise<Unread | undefined> {
+  const { landing, workspace } = step;
+  const store = await workspace.store();
+  // What the base has added since the repair may lie between the parts of a resolution.
+  if (!(await isAncestor(store.git, base.commit, landing.work.head)) && (await isExplained(step, base.commit))) return undefined;
+  return clearedOf(landing) === landing.work.head ? undefined : unexplained(store, clearedOf(landing), base.commit, tree);
 }

@@ -2,7 +2,7 @@ import { mergeTree } from "../../../sessions/changes/trees.ts";
 import { mergeBase, treeOf } from "../../../sessions/git/store-queries.ts";
 import { markedPaths } from "../../branch/unfinished.ts";
 import type { LandingEvent } from "../landing-machine.ts";
-import { expectUnprotected, findUnread } from "./guard.ts";
+import { expectUnprotected, findUnread, isExplained } from "./guard.ts";
 import { endedElsewhere } from "./pull-request.ts";
 import { expectUnchanged, Hold, type Step } from "./step.ts";
 
@@ -23,7 +23,10 @@ export async function prepare(step: Step): Promise<LandingEvent> {
     landing.way === "pull_request" ? mergeTree(store, head, base.commit) : mergeTree(store, base.commit, head);
   const { tree, isClean, conflicts } = await merge(work.head);
   const candidate = { base, baseTree: await treeOf(store.git, base.commit), tree };
-  if (!isClean) return { type: "prepared", candidate, conflicts: conflicts.length > 0 ? conflicts : ["a folder"] };
+  if (!isClean) {
+    const named = conflicts.length > 0 ? conflicts : ["a folder"];
+    return { type: "prepared", candidate, conflicts: named, isExplained: await isExplained(step, base.commit) };
+  }
   const marked = await markedPaths(store, tree, landing.conflicted ?? []);
   if (marked.length > 0) return { type: "prepared", candidate, conflicts: marked, areCommitted: true };
   const approved = work.head === approval.head ? null : await merge(approval.head);

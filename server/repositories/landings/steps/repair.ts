@@ -10,12 +10,14 @@ import { withoutGitSteps } from "../../branch/prompts.ts";
 import { abbreviatedPaths } from "../../git-commands.ts";
 import { costLimit, type LandingEvent } from "../landing-machine.ts";
 import { candidateOf, type StoredLanding, subjectWith } from "../stored-landing.ts";
+import { withoutHiddenCommits } from "./repair-history.ts";
 import { repairPermissions } from "./repair-permissions.ts";
 import { expectUnchanged, Hold, type Step } from "./step.ts";
 
 const RULES =
   "The user has approved this work, and the gateway is landing it. Change only what is necessary, and do not push. Do not delete, skip or " +
-  "weaken tests, and leave their settings, hooks and CI files as they are: the approved tests run again. If you cannot do that, say why.";
+  "weaken tests, and leave their settings, hooks and CI files as they are. In a conflict, keep the lines of both sides word for word " +
+  "where you can, because any other change has to be read before it lands. If you cannot repair the work, say why.";
 const REJECTED = "The user has rejected an earlier repair, which is undone. Read the files again, and follow their comment:";
 
 /** Gives the session's branch the tested commit of the base, runs the agent's turn, and commits its result. */
@@ -44,7 +46,7 @@ export async function repair(step: Step): Promise<LandingEvent | null> {
   if (!(await isAncestor(git, candidateOf(landing).base.commit, work.head))) {
     throw new Hold("repair_failed", `The agent has not completed the merge with ${landing.base}.`);
   }
-  return { type: "repaired", work, tree: await treeOf(git, work.head) };
+  return { type: "repaired", work: await withoutHiddenCommits(step, work), tree: await treeOf(git, work.head) };
 }
 
 async function runTurn(step: Step): Promise<JobTurnResult> {
