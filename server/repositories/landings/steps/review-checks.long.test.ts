@@ -1,12 +1,13 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { stub } from "../../../core/request/testing/access-checks.ts";
-import { mergeTree } from "../../../sessions/changes/trees.ts";
 import { Git } from "../../../sessions/git/git.ts";
 import { DEFAULT_RULES } from "../../../sessions/git/merge-rules.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
-import { guardRepairs } from "./review-checks.ts";
+import { unexplained } from "../explained/explained-tree.ts";
+import type { Unread } from "../stored-landing.ts";
+import { checkTestFiles } from "./review-checks.ts";
 import type { Hold } from "./step.ts";
 
 const FILES = {
@@ -25,16 +26,17 @@ const CHECKS_ONLY = { command: null };
 const both = (script: string) => ({ work: script.replace("SIDE", "work"), base: script.replace("SIDE", "base") });
 const VERSIONS = both(`sed -i 's/"1"/"SIDE"/' package.json`);
 
-test.for<[string, string, boolean | string, { work?: string; base?: string; command?: null; failedChecks?: string[] }?]>([
-  ["changes code", "echo >> fee.js", false],
-  ["changes code beside inline tests", "sed -i s/4/5/ lib.rs", false],
-  ["follows an approved deletion of a test", "echo >> fee.js", false, { work: "rm test/fee.js" }],
-  ["follows the base's change of CI and tests", "echo >> fee.js", false, { base: `${LOOSEN}; touch .gitlab-ci.yml` }],
-  ["resolves a version", OURS, false, VERSIONS],
-  ["loosens an assertion", LOOSEN, true],
-  ["changes the test script", NO_TESTS, true],
-  ["adds settings", "echo '{}' > .mocharc.json", true],
-  ["adds a test, with only checks", ADD_TEST, true, CHECKS_ONLY],
+test.for<[string, string, string | null, { work?: string; base?: string; command?: null; failedChecks?: string[] }?]>([
+  ["changes code", "echo >> fee.js", null],
+  ["changes code beside inline tests", "sed -i s/4/5/ lib.rs", null],
+  ["follows an approved deletion of a test", "echo >> fee.js", null, { work: "rm test/fee.js" }],
+  ["follows the base's change of CI and tests", "echo >> fee.js", null, { base: `${LOOSEN}; touch .gitlab-ci.yml` }],
+  ["resolves a version", OURS, null, VERSIONS],
+  ["loosens an assertion", LOOSEN, null],
+  ["changes the test script", NO_TESTS, null],
+  ["adds settings", "echo '{}' > .mocharc.json", null],
+  ["adds a test, with only checks", ADD_TEST, null, CHECKS_ONLY],
+  ["deletes a test of a default name", "rm test-cart.js", "has deleted test-cart.js", { work: "touch test-cart.js" }],
   ["deletes a test", "sed -i 1,3d test/fee.js", 'tests_changed: The repair has deleted "is five".'],
   ["skips a test", "sed -i 1s/it/it.skip/ test/fee.js", 'tests_changed: The repair has skipped "is five".'],
   ["runs only another test", "sed -i 4s/it/it.only/ test/fee.js", 'tests_changed: The repair has skipped "is five".'],
@@ -54,18 +56,19 @@ test.for<[string, string, boolean | string, { work?: string; base?: string; comm
   const commit = (name: string) => `git add -Af; git commit -q --allow-empty -m ${name}; git rev-parse HEAD`;
   const script = `${base}; ${commit("base")}; git checkout -q HEAD~; ${work}; ${commit("work")}
     git merge -q --no-edit main > /dev/null || true; ${repair}; git add -Af; git write-tree`;
-  const [tip = "", head = "", tree] = (await sh(folder, script)).split("\n");
+  const [tip = "", head = "", tree = ""] = (await sh(folder, script)).split("\n");
   const path = join(folder, ".git");
   const git = Git.outside(path, { GIT_DIR: path });
+  const store = { git, path, mergeRules: async () => DEFAULT_RULES };
   const step = {
-    parts: { storage: { layout: { checkpoints: () => path } }, hooksPath: async () => "own-hooks" },
-    landing: { approval: { head, tests: { command, paths: null } }, failedChecks },
-    workspace: { store: async () => ({ git, path }) },
-    ...{ key: { tenantId: "acme" }, session: {} },
+    parts: { storage: { layout: { checkpoints: () => path } } },
+    landing: { approval: { head, tests: { command, paths: null } }, candidate: { base: { commit: tip } }, failedChecks },
+    workspace: { store: async () => store },
+    key: { tenantId: "acme" },
   };
-  const approved = await mergeTree({ git, path, mergeRules: async () => DEFAULT_RULES }, head, tip);
-  const result = await guardRepairs(stub(step), approved, stub({ base: { commit: tip }, tree })).catch(
+  const result = await checkTestFiles(stub(step), (await unexplained(store, head, tip, tree)) as Unread).then(
+    () => null,
     ({ reason, message }: Hold) => `${reason}: ${message}`,
   );
-  expect(result).toEqual(typeof expected === "string" ? expect.stringContaining(expected) : expected);
+  expect(result).toEqual(expected && expect.stringContaining(expected));
 });

@@ -18,11 +18,20 @@ const INCLUDED_SKIPS = /(?:skipped=|Skipped: )(\d+)|^\d+ examples?, .* (\d+) pen
 
 /** Whether the output of a run shows that a test has passed or failed. False for an unknown runner. */
 export function hasRunTests(output: string): boolean {
+  return countTests(output, [COUNTS.passed, COUNTS.failed]) > 0;
+}
+
+/** Returns the number of tests that have passed; for Go, that of the packages. 0 for an unknown runner. */
+export function passedTests(output: string): number {
+  return countTests(output, [COUNTS.passed]);
+}
+
+function countTests(output: string, patterns: readonly RegExp[]): number {
   const lines = outputLines(output)
     .map(messageOf)
     .filter((line) => !WITHOUT_TESTS.test(line));
   const unreal = lines.filter((line) => EMPTY_FILE.test(line)).length + total(lines, INCLUDED_SKIPS);
-  return total(lines, COUNTS.passed) + total(lines, COUNTS.failed) > unreal;
+  return Math.max(0, patterns.reduce((sum, pattern) => sum + total(lines, pattern), 0) - unreal);
 }
 
 export function total(lines: readonly string[], pattern: RegExp): number {

@@ -12,6 +12,7 @@ export interface VerdictTasks {
   testChanges: { request: readonly FileChange[]; result: TestChange[] };
   missingNames: { request: FailedRun; result: string[] };
   failedNames: { request: string; result: string[] };
+  passedTests: { request: string; result: number };
   hasRunTests: { request: string; result: boolean };
   newTestFailure: { request: RunOfWork; result: ReturnType<typeof newTestFailure> };
   judgeAddedTest: { request: AddedTest; result: AddedTestResult };
@@ -47,6 +48,11 @@ export async function failedNames(tenantId: string, run: Pick<FailedRun, "output
 /** Runs `hasRunTests`. */
 export function showsTests(tenantId: string, { output }: Pick<FailedRun, "output">): Promise<boolean> {
   return POOL.run(tenantId, "hasRunTests", output);
+}
+
+/** Runs `passedTests`. */
+export function countPassed(tenantId: string, { output }: Pick<FailedRun, "output">): Promise<number> {
+  return POOL.run(tenantId, "passedTests", output);
 }
 
 /** Runs `newTestFailure`. */

@@ -4,7 +4,7 @@ import { feedbackPrompt } from "./feedback-prompt.ts";
 import { missingNames } from "./missing-names.ts";
 import { newTestFailure } from "./new-test-failures.ts";
 import { testChanges } from "./test-changes.ts";
-import { hasRunTests } from "./test-counts.ts";
+import { hasRunTests, passedTests } from "./test-counts.ts";
 import { judgeAddedTest } from "./test-outcome.ts";
 import type { VerdictTasks } from "./verdict-tasks.ts";
 
@@ -14,6 +14,7 @@ serveTasks<VerdictTasks>({
   testChanges,
   newTestFailure,
   hasRunTests,
+  passedTests,
   failedNames: (output) => failedTests(output).map(({ name }) => name),
   feedbackPrompt: ({ command, failures }) => feedbackPrompt(command, failures),
 });
