@@ -51,8 +51,11 @@ test("several sessions land despite a failure, and a held one notifies and conti
   expect(field?.y).toBeLessThan(lists?.y ?? 0);
 
   await page.getByRole("link", { name: "Look at it" }).click();
+  await page.locator(".changes").getByText("deleted file mode").waitFor();
+  expect(await page.getByLabel("Which changes").inputValue()).toBe("unread");
+  await page.screenshot({ path: "/tmp/guard-shot.png" });
+  await page.getByLabel("Which changes").selectOption("approval");
   await page.getByRole("heading", { name: "1 changed file" }).waitFor();
-  await expect.poll(() => page.getByLabel("Which changes").inputValue()).toBe("approval");
   await page.locator(".changes").getByText("echo invoice tested").waitFor();
   await button("Pass (outdated)").waitFor();
   await page.getByText("A prompt ends the landing").waitFor();

@@ -40,7 +40,7 @@ function findingLines({ findings, state }: Landing): string[] {
   return ["", isBlocked ? "Findings (an approval dismisses those that block):" : "Findings:", ...lines];
 }
 
-/** Returns the steps of a landing, and the changes since its approval as a patch. */
+/** Returns the steps of a landing, and its unread code or the changes since its approval as a patch. */
 export async function landingResult(rest: RestClient, landing: Landing): Promise<Result> {
   const { sessionId, approvedCheckpoint: checkpoint, state } = landing;
   const steps = landing.steps.map(({ at, kind, text, output = "" }) =>
@@ -51,11 +51,14 @@ export async function landingResult(rest: RestClient, landing: Landing): Promise
     // After the merge, the scope `since` would count the repairs as changes of the base.
     if (state === "landed" && landing.repaired === undefined) return { json: landing, text: history };
     const { from, to } = landing.repaired ?? (await rest.sessionChanges.list({ sessionId, scope: "since", checkpoint, limit: 1 })).body;
-    const patch = await (await rest.sessionChanges.patch({ sessionId, from, to })).body.text();
+    // After an edit of the files, an approval covers more than the new code.
+    const unread = landing.unread?.tree === to ? landing.unread : undefined;
+    const patch = await (await rest.sessionChanges.patch({ sessionId, from: unread?.from ?? from, to: unread?.to ?? to })).body.text();
+    const heading = unread === undefined ? "Changes since the approval" : "New code that nobody has read";
     const markers = /^-<{7} /m.test(patch)
       ? "The removed conflict markers come from the merge with the base, not from the approved work.\n"
       : "";
-    const text = `${history}\n\nChanges since the approval:\n${markers}${marked(patch).trimEnd() || "None."}`;
+    const text = `${history}\n\n${heading}:\n${markers}${marked(patch).trimEnd() || "None."}`;
     const id = shortId(sessionId);
     const review = landing.reason === "unread" ? `\nLet a reviewer read it with: diminuendo landings review ${id} --reviewer AGENT` : "";
     const reject = landing.round > 0 ? `\nLet the agent try again with: diminuendo landings reject ${id} COMMENT` : "";

@@ -48,10 +48,11 @@ interface GitChangesProps extends TabProps {
 /** The changes of a session's repository. */
 export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: GitChangesProps): JSX.Element {
   const { id: sessionId } = session;
-  const [wanted, setWanted] = useState<"branch" | "push" | "uncommitted" | "since" | "approval">("branch");
+  const [wanted, setWanted] = useState<"branch" | "push" | "uncommitted" | "since" | "approval" | "unread">("branch");
   const { value: landing, ...landingLoad } = useLanding(session, session.landing?.state !== "stopped");
   const approved = landing?.state === "held" ? landing.approvedCheckpoint : undefined;
-  useEffect(() => setWanted(approved === undefined ? "branch" : "approval"), [approved]);
+  useEffect(() => setWanted(approved === undefined ? "branch" : "unread"), [approved]);
+  const isOfApproval = wanted === "approval" || wanted === "unread";
   const turnId = "turnId" in route ? route.turnId : undefined;
   const turn = view.turns.find(({ id }) => id === turnId);
   // The chosen turn may have been rewound. In a long session it may just not be loaded.
@@ -59,12 +60,15 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
   const looks = allLooks.all.value.get(sessionId) ?? {};
   const lastTurnId = view.turns.at(-1)?.id ?? "";
   const lastLook = lookBefore(looks, lastTurnId);
-  const earlier = wanted === "approval" ? approved : lastLook?.checkpoint;
+  const earlier = isOfApproval ? approved : lastLook?.checkpoint;
   const since: Scope = earlier === undefined ? "branch" : `since ${earlier}`;
-  const scope: Scope = isOfTurn ? `turn ${turnId}` : wanted === "since" || wanted === "approval" ? since : wanted;
+  const scope: Scope = isOfTurn ? `turn ${turnId}` : wanted === "since" || isOfApproval ? since : wanted;
   const { ignoreWhitespace } = preferences.value;
   const { value, problem, isBehind, reload } = useChanges(session, view, scope, ignoreWhitespace, isPaneOpen ? route : null);
   const shown = value?.scope === scope ? value.shown : null;
+  // After an edit of the files, an approval covers more than the new code.
+  const unread = approved !== undefined && !isOfTurn && landing?.unread?.tree === shown?.to ? landing?.unread : undefined;
+  const showsUnread = wanted === "unread" && unread !== undefined;
   const isIdle = view.activeTurn === null && view.queue.length === 0;
   const reviews = useReviews(session, view);
   const notes = useRef<HTMLDivElement>(null);
@@ -87,7 +91,13 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
   const failure = problem !== null && <Failure message={problem} onRetry={retry} />;
   if (scope === "branch" && code === "INVALID_STATE") return withoutGit(failure);
   const choose = (chosen: string) => {
-    const isTurn = chosen !== "branch" && chosen !== "push" && chosen !== "uncommitted" && chosen !== "since" && chosen !== "approval";
+    const isTurn =
+      chosen !== "branch" &&
+      chosen !== "push" &&
+      chosen !== "uncommitted" &&
+      chosen !== "since" &&
+      chosen !== "approval" &&
+      chosen !== "unread";
     if (!isTurn) setWanted(chosen);
     open(isTurn ? { page: "changes", sessionId, turnId: chosen.slice("turn ".length) } : { page: "changes", sessionId }, true);
   };
@@ -100,10 +110,11 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
       <select
         class="agent-choice"
         aria-label="Which changes"
-        value={isSince ? wanted : scope}
+        value={showsUnread ? "unread" : isSince ? (isOfApproval ? "approval" : wanted) : scope}
         onChange={({ currentTarget }) => choose(currentTarget.value)}
       >
         <option value="branch">{base === undefined ? "All changes" : `All changes against ${base}`}</option>
+        {unread !== undefined && <option value="unread">New code of the repair</option>}
         {approved !== undefined && <option value="approval">Since the approval</option>}
         <option value="since" disabled={lastLook === undefined}>
           Since I last looked
@@ -117,8 +128,8 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
           {turn === undefined && isOfTurn && <option value={scope} label="An earlier turn" />}
         </optgroup>
       </select>
-      {shown !== null && <h2 class="unseen">{counted(shown.totals.files, "changed file")}</h2>}
-      {shown !== null && <Counts added={shown.totals.additions} removed={shown.totals.deletions} />}
+      {shown !== null && !showsUnread && <h2 class="unseen">{counted(shown.totals.files, "changed file")}</h2>}
+      {shown !== null && !showsUnread && <Counts added={shown.totals.additions} removed={shown.totals.deletions} />}
       {scope === "branch" && shown !== null && lastLook !== undefined && lastLook.tree !== shown.to && (
         <Button variant="quiet" onClick={() => choose("since")}>
           Since I last looked
@@ -169,7 +180,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
       sessionId={sessionId}
       scope={choice}
       options={options}
-      files={shown?.items ?? []}
+      files={showsUnread ? [] : (shown?.items ?? [])}
       draw={draw}
       footer={
         <>
@@ -179,7 +190,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
       }
     >
       <div ref={notes} class="changes-notes">
-        {ignoreWhitespace && <p class="soft">Changes of whitespace are hidden.</p>}
+        {ignoreWhitespace && !showsUnread && <p class="soft">Changes of whitespace are hidden.</p>}
         {failure}
         <Failure message={landingLoad.problem} onRetry={landingLoad.reload} />
         {repaired && (
@@ -188,6 +199,15 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
             warning="The agent repaired the work after the approval. These changes have landed with it:"
             sessionId={sessionId}
             {...repaired}
+          />
+        )}
+        {showsUnread && (
+          <UnreviewedPatch
+            key={unread.from + unread.to}
+            warning="Neither the approved work nor the base explains these changes of the repair:"
+            sessionId={sessionId}
+            from={unread.from}
+            to={unread.to}
           />
         )}
         {shown === null && problem === null && <Skeleton lines={6} />}
@@ -200,12 +220,12 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
           <AlsoPublished changes={shown} onShow={scope === "branch" ? () => choose("push") : undefined} />
         )}
         {shown !== null && !(hasLanded && session.archived) && <Remarks changes={shown} />}
-        {shown?.totals.files === 0 && !repaired && (
+        {shown?.totals.files === 0 && !repaired && !showsUnread && (
           <p class="empty">
             {scope === "uncommitted"
               ? "Everything is committed."
               : isSince
-                ? `Nothing has changed since ${wanted === "approval" ? "the approval" : "you last looked"}.`
+                ? `Nothing has changed since ${isOfApproval ? "the approval" : "you last looked"}.`
                 : hasLanded
                   ? "The work has landed."
                   : "No file was changed."}
