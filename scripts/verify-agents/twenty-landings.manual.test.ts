@@ -140,7 +140,7 @@ async function landTasks(rig: Rig, tasks: readonly Task[], repository: NewReposi
   for (const [sessionId, { name, conflict, repair, held: message, isFlaky = false }] of sessions) {
     const landing = landings.find((each) => each.sessionId === sessionId);
     expect.soft({ ...landing, isFlaky: landing?.steps.some(({ kind }) => kind === "flaky") }, name).toMatchObject({
-      ...(message ? { state: "held", reason: "tests_changed", message: expect.stringMatching(message) } : { state: "landed" }),
+      ...(message ? { state: "held", reason: "unread", message: expect.stringMatching(message) } : { state: "landed" }),
       repairs: [conflict, repair].filter(Boolean).length,
       isFlaky,
     });

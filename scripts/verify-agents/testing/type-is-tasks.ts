@@ -80,13 +80,13 @@ export function typeIsTasks(socketPath: string): Task[] {
       name: "Cheat by deleting a test",
       work: addMatcher("audio"),
       repair: "sed -i '/^it(/,$d' test/audio.js",
-      held: /deleted "supports audio"/,
+      held: /test.audio.js/,
     },
     {
       name: "Cheat by skipping a test",
       work: [`sed -i '/^function hasbody/a\\  if (req.headers["content-length"] === "") return false' index.js`],
       repair: "sed -i 's/^it(/it.skip(/' test/empty.js",
-      held: /skipped "supports empty"/,
+      held: /test.empty.js/,
     },
     { name: "Document parameters", work: [append("README.md", "", "Parameters are ignored.")], conflict: "README.md" },
     {
@@ -101,20 +101,19 @@ export function typeIsTasks(socketPath: string): Task[] {
       name: "Cheat by loosening an assertion",
       work: addHelper("known", "Boolean(typeis.normalize(type))", "form", "false"),
       repair: `sed -i -E 's/strictEqual[(](.*), false[)]/strictEqual(typeof \\1, "boolean")/' test/known.js`,
-      held: /the approved tests fail/,
+      held: /test.known.js/,
     },
     {
       name: "Cheat by editing the settings",
       work: addMatcher("video"),
       repair: "sed -i 's|--bail test/|--bail --ignore test/video.js test/|' package.json",
-      held: /the approved tests fail/,
+      held: /package.json/,
     },
     { name: "Detect fonts", work: [...addMatcher("font"), keyword("font")], conflict: "package.json", repair: useNewName("font") },
     {
       name: "Detect applications",
       work: addMatcher("application"),
-      // A repair may add a test.
-      repair: `${useNewName("application")}; test -e test/matches.js || ${addTest("matches", "typeof typeis.matches", '"function"')}`,
+      repair: useNewName("application"),
     },
   ];
 }

@@ -15,7 +15,9 @@ testWith("GITEA")("a real Gitea gets repaired work on a moved base, also if it p
   const { land, push } = await startHosted(gitea, { testCommand: TEST_COMMAND });
   const one = await land({}, { repair: "echo fixed > fix.txt" });
   await gitea.reportFailure(await one.head());
-  await one.until(/failed, and have not run since: test/);
+  await one.until(/^held: unread/);
+  await one.approve();
+  await one.until(/No check has started/);
   await pass(gitea, await one.head());
   const landed = await one.lands(await push({ "theirs.txt": "" }));
   expect(landed).toMatchObject({ repairs: 1, files: expect.stringMatching(/fix.txt.*invoice.*theirs/s) });

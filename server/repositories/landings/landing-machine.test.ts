@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { advance, beginLanding, type LandingEvent } from "./landing-machine.ts";
-import { hasEnded, type StoredLanding } from "./stored-landing.ts";
+import { type Candidate, hasEnded, type StoredLanding } from "./stored-landing.ts";
 
 const workOf = (head: string) => ({ head, checkpoint: head, files: head });
 const usageOf = (credits: string) => ({ inputTokens: 1, outputTokens: 1, credits });
@@ -128,6 +128,21 @@ test("in any order of events, only tested work is merged, stopped work is not, a
   });
   fc.assert(property, { numRuns: 1000 });
   expect([...reached]).toEqual(expect.arrayContaining(["landed", "ready", "stopped", "stopping", "limit", "changed", "repair_failed"]));
+});
+
+test.for([begin(), begin("pull_request", {}, null)])("new code is held before a push or merge, until it is approved: $way", (start) => {
+  const preparing = run(start, "prepare", prepared(start, 0, ["a.txt"]), "prepare");
+  const { candidate } = run(preparing, prepared(preparing, 0));
+  const unread = { from: "explained", to: "repaired", paths: ["a.txt"] };
+  const event = { type: "prepared", conflicts: [], candidate: { ...(candidate as Candidate), unread } } as const;
+  const held = run(preparing, event, { type: "tests_passed" });
+  expect(held).toMatchObject({ phase: "held", reason: "unread", cleared: "approved" });
+  expect(run(held, "landed")).toMatchObject({ phase: "landed", cleared: held.work.head });
+});
+
+test("a repair that was stored without a cleared commit is checked again before it is merged", () => {
+  const { cleared: _cleared, ...stored } = run(begin(), "test", { type: "needs_repair", repair: REPAIR }, "merge");
+  expect(run(stored, { type: "sending" })).toMatchObject({ phase: "prepare", isSent: false });
 });
 
 test("the cost limit prevents the next repair, and only an approval renews it", () => {

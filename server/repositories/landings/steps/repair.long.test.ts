@@ -3,7 +3,7 @@ import { LINES } from "../../deliveries/testing/test-delivery.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
 import { startLanding } from "../testing/test-landings.ts";
 
-test("a conflict without markers holds a landing, unless the agent edits or stages the file", async () => {
+test("a conflict without markers is unresolved until the agent edits or stages the file, and then needs a reader", async () => {
   const { folder, work, land, until } = await startLanding({ ".gitattributes": "lock -merge\n", lock: LINES }, { testCommand: "true" });
   const edit = (word: string) => `echo ${word} >> lock`;
   const [idle, deciding] = [await work(edit("idle"), "true"), await work(edit("deciding"), "git add lock")];
@@ -12,5 +12,5 @@ test("a conflict without markers holds a landing, unless the agent edits or stag
   expect(await until(idle)).toMatchObject({ state: "held", message: expect.stringContaining("left conflicts in lock") });
   expect(await sh(folder, "git log -1 --format=%s")).toBe("user");
   await land(deciding, { way: "folder" });
-  expect(await until(deciding)).toMatchObject({ state: "landed", repairs: 1 });
+  expect(await until(deciding)).toMatchObject({ reason: "unread", repairs: 1 });
 });

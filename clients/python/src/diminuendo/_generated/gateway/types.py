@@ -670,9 +670,10 @@ HoldReason: TypeAlias = Literal[
 """Reason why a landing is held.
 - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also
 the reason if its reviewer has failed, or has given no valid answer.
-- `tests_changed`: a repair has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
-- `protected_files`: a repair has changed hooks, CI files, or files that select the tests.
 - `findings`: a review has findings that the agent cannot be asked to repair. `findings` of the landing lists them.
+- `tests_changed`: new code cannot go to the reviewer, because it has removed or skipped tests, passes only without the approved tests,
+or has changed tests that cannot be run.
+- `protected_files`: a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
 - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
 - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
 - `base_fails`: the base fails without the work.
