@@ -20,6 +20,7 @@ test.for<[string, string, string]>([
   ["two tests with other blank lines", conflict(python("a"), python("b")), `${python("a")}\n\n${python("b")}`],
   ["two new files with one header", conflict(`use x;\n\n${rust("a")}`, `use x;\n\n${rust("b")}`), `use x;\n\n${rust("a")}\n${rust("b")}`],
   ["sorted imports, of which one is common", conflict("use a;\nuse c;\nuse x;\n", "use b;\nuse x;\n"), "use a;\nuse b;\nuse c;\nuse x;\n"],
+  ["two items that git begins in their middle", conflict("  a,\n},\n{\n", "  b,\n},\n{\n"), "  a,\n},\n{\n  b,\n},\n{\n"],
   ["a list on one line", IMPORTS, "import { a, b, c, d } from 'x';\n"],
   ["a comma between two last items", JSON_LIST, '  "a": 1,\n  "b": 2,\n  "c": 3\n'],
   ["edits of neighbouring lines", NEIGHBOURS, "a = 2\nb = 2\n"],

@@ -95,6 +95,8 @@ function sharings(a: string[], b: string[]): { start: string[]; middles: [string
 function mayFollow(first: readonly string[], second: readonly string[]): boolean {
   const [last, next] = [first.findLast(isFilled), second.find(isFilled)];
   if (last === undefined || next === undefined) return true;
+  // Git begins a new item in its middle if the next item begins in the same way. Each insertion then closes the other's bracket.
+  if ([first, second].every((lines) => closesAndOpens(lines.join("")))) return true;
   const isUnreachable = first.some((line) => EXIT.test(line) && depthOf(line) <= depthOf(next));
   return depthOf(next) <= outermost(first) && !isUnreachable && !redefines(first, second);
 }
@@ -146,12 +148,23 @@ function standsAlone(line: string): boolean {
 }
 
 function isBalanced(text: string): boolean {
-  let open = 0;
+  const { open, lowest } = bracketsOf(text);
+  return open === 0 && lowest === 0;
+}
+
+function closesAndOpens(text: string): boolean {
+  const { open, lowest } = bracketsOf(text);
+  return open === 0 && lowest < 0;
+}
+
+/** Returns the number of open brackets at the end of a text, and its minimum on the way. */
+function bracketsOf(text: string): { open: number; lowest: number } {
+  let [open, lowest] = [0, 0];
   for (const [bracket] of text.matchAll(/[()[\]{}]/g)) {
     open += "([{".includes(bracket) ? 1 : -1;
-    if (open < 0) return false;
+    lowest = Math.min(lowest, open);
   }
-  return open === 0;
+  return { open, lowest };
 }
 
 function isFilled(line: string): boolean {
