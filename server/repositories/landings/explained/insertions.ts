@@ -16,7 +16,7 @@ const ENCLOSING = /\/\*|\*\/|<!--|-->|<<|"""|'''|^[^`]*`([^`]*`[^`]*`)*[^`]*$|^\
 const SECTION = /^\[.*\]\s*$/;
 /** A name of which a second definition silently replaces the first. */
 const DEFINITION = /^\s*(?:(?:export |async )*(?:def|function|class) (\w+)|("[^"]+"):)/;
-const LIST_ITEMS = /^(, ?[\w"'.-]+)+$|^([\w"'.-]+, ?)+$/;
+const LIST_ITEMS = /^(, ?[\w"'.-]+)+$|^( ?[\w"'.-]+,)+$/;
 
 export function linesOf(text: string): string[] {
   return text.match(/[^\n]*\n|[^\n]+/g) ?? [];
@@ -36,8 +36,8 @@ export function anyOf(matchers: readonly Matcher[]): Matcher {
 
 /** Matches two insertions into one line. Neither may end up in a comment of the other. */
 export function insertedWords(one: string, other: string): Matcher {
-  if (LIST_ITEMS.test(one) && LIST_ITEMS.test(other)) {
-    const items = (text: string) => text.match(text.startsWith(",") ? /,[^,]+/g : /[^,]+, ?/g) ?? [];
+  if (LIST_ITEMS.test(one) && LIST_ITEMS.test(other) && one.endsWith(",") === other.endsWith(",")) {
+    const items = (text: string) => text.match(text.startsWith(",") ? /,[^,]+/g : /[^,]+,/g) ?? [];
     return interleaved(items(one), items(other), literal);
   }
   const inOrder = (first: string, second: string) => (/\/\/|#|--/.test(first) ? [] : [literal(first + second)]);

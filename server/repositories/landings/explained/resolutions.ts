@@ -25,7 +25,7 @@ const NOTHING = anyOf([]);
 
 /** Matches nothing if the sides have changed the same word in different ways, because every resolution then overrules one of them. */
 export function resolutionsOf({ ours, ancestor, theirs }: Conflict, unit: Unit = "line"): Matcher {
-  const split = (text: string) => (unit === "line" ? linesOf(text) : (text.match(/[\w\x80-\xff]+|[ \t]+|./gs) ?? []));
+  const split = (text: string) => (unit === "line" ? linesOf(text) : (text.match(/[ \t]*(?:[\w\x80-\xff]+|.)/gs) ?? []));
   const original = split(ancestor);
   const [a, b] = [ours, theirs].map((side) => editsOf(original, split(side), unit));
   if (a === undefined || b === undefined) return NOTHING;
