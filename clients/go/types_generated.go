@@ -408,7 +408,7 @@ const (
 // LandingState: State of a landing. The last three are final.
 //
 //   - `queued`: it waits for older landings of the same repository and base.
-//   - `testing`: the gateway merges the work with the base, and tests the result.
+//   - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
 //   - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
 //   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
 //   - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
@@ -2148,7 +2148,7 @@ type LandingStatus struct {
 	// State of a landing. The last three are final.
 	//
 	//   - `queued`: it waits for older landings of the same repository and base.
-	//   - `testing`: the gateway merges the work with the base, and tests the result.
+	//   - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
 	//   - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
 	//   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
 	//   - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
@@ -5812,6 +5812,9 @@ type Repository struct {
 	CopyFiles []string `json:"copyFiles,omitzero"`
 	// Command that starts the application for a preview, such as `npm run dev`.
 	RunCommand *string `json:"runCommand,omitzero"`
+	// Command that updates lock files, formats code and runs generators, such as `npm install && npm run format`. A landing runs it on a fresh
+	// copy before a repair and after one, with the time limit of a test run, and commits the files that it writes.
+	FixCommand *string `json:"fixCommand,omitzero"`
 	// Name of the branch of each new session. By default `diminuendo/{slug}-{id}`.
 	BranchPattern *string `json:"branchPattern,omitzero"`
 	// Command that runs the tests and exits with 0 if they pass, such as `npm test`.
@@ -5890,6 +5893,9 @@ type NewRepository struct {
 	CopyFiles []string `json:"copyFiles,omitzero"`
 	// Command that starts the application for a preview, such as `npm run dev`.
 	RunCommand *string `json:"runCommand,omitzero"`
+	// Command that updates lock files, formats code and runs generators, such as `npm install && npm run format`. A landing runs it on a fresh
+	// copy before a repair and after one, with the time limit of a test run, and commits the files that it writes.
+	FixCommand *string `json:"fixCommand,omitzero"`
 	// Name of the branch of each new session. By default `diminuendo/{slug}-{id}`.
 	BranchPattern *string `json:"branchPattern,omitzero"`
 	// Command that runs the tests and exits with 0 if they pass, such as `npm test`.
@@ -5954,6 +5960,8 @@ type RepositoryPatch struct {
 	BranchPattern Nullable[string] `json:"branchPattern,omitzero"`
 	// New command that runs the tests.
 	TestCommand Nullable[string] `json:"testCommand,omitzero"`
+	// New command that updates lock files, formats code and runs generators. An open landing gets it with its next approval.
+	FixCommand Nullable[string] `json:"fixCommand,omitzero"`
 	// New patterns of test files. An empty list restores the default.
 	TestPaths []string `json:"testPaths,omitzero"`
 	// New time limit of a test run, in milliseconds.
@@ -6097,6 +6105,9 @@ type RepositorySetup struct {
 	CopyFiles []string `json:"copyFiles,omitzero"`
 	// Command that starts the application for a preview, such as `npm run dev`.
 	RunCommand *string `json:"runCommand,omitzero"`
+	// Command that updates lock files, formats code and runs generators, such as `npm install && npm run format`. A landing runs it on a fresh
+	// copy before a repair and after one, with the time limit of a test run, and commits the files that it writes.
+	FixCommand *string `json:"fixCommand,omitzero"`
 	// Name of the branch of each new session. By default `diminuendo/{slug}-{id}`.
 	BranchPattern *string `json:"branchPattern,omitzero"`
 	// Command that runs the tests and exits with 0 if they pass, such as `npm test`.
@@ -7338,7 +7349,7 @@ type Landing struct {
 	// State of a landing. The last three are final.
 	//
 	//   - `queued`: it waits for older landings of the same repository and base.
-	//   - `testing`: the gateway merges the work with the base, and tests the result.
+	//   - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
 	//   - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
 	//   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
 	//   - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
@@ -7384,6 +7395,8 @@ type Landing struct {
 	DiscardID *string `json:"discardId,omitzero"`
 	// Agent that reads the new code of its repairs. Absent if a person has to.
 	Reviewer *string `json:"reviewer,omitzero"`
+	// True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none.
+	LacksFixCommand *bool `json:"lacksFixCommand,omitzero"`
 	// Page of its pull request.
 	PullRequestURL *string `json:"pullRequestUrl,omitzero"`
 	// Number of all its repairs.
@@ -7443,11 +7456,11 @@ type LandingFinding struct {
 type LandingStep struct {
 	// Time of the step.
 	At time.Time `json:"at"`
-	// Kind of the step. `flaky` is a failure that did not repeat. Values: `approved`, `rejected`, `passed`, `failed`, `flaky`, `repair`, `review`, `pushed`, `rerun`, `held`, `ended`.
+	// Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command. Values: `approved`, `rejected`, `passed`, `failed`, `flaky`, `fixed`, `repair`, `review`, `pushed`, `rerun`, `held`, `ended`.
 	Kind string `json:"kind"`
 	// Description for people.
 	Text string `json:"text"`
-	// Excerpt of the output of a failed test run. Lists of landings omit it.
+	// Excerpt of the output of a failed test run or fix command. Lists of landings omit it.
 	Output *string `json:"output,omitzero"`
 }
 

@@ -62,3 +62,6 @@ function costOf(landings: readonly Landing[]): string {
   ];
   return totals.map((total) => usageCost({ inputTokens: 0, outputTokens: 0, ...total })).join(", ");
 }
+
+/** The advice for a landing with `lacksFixCommand`. */
+export const FIX_COMMAND_ADVICE = "With a fix command, the gateway updates lock files and formats code by itself.";

@@ -6,6 +6,7 @@ export const SETUP_LABELS = {
   copyFiles: "Files to copy",
   runCommand: "Run command",
   testCommand: "Test command",
+  fixCommand: "Fix command",
   testPaths: "Test files",
   testTimeLimitMs: "Test time limit",
   branchPattern: "Branch names",
@@ -34,5 +35,6 @@ function textOf(value: RepositorySetup[keyof RepositorySetup] = ""): string {
 /** Returns the change after which a repository has exactly these settings. Pure. */
 export function setupPatch(settings: RepositorySetup): RepositoryPatch {
   const { setupCommand = null, copyFiles = [], runCommand = null, testCommand = null, testPaths = [], testTimeLimitMs = null } = settings;
-  return { setupCommand, copyFiles, runCommand, testCommand, testPaths, testTimeLimitMs, branchPattern: settings.branchPattern ?? null };
+  const { fixCommand = null, branchPattern = null } = settings;
+  return { setupCommand, copyFiles, runCommand, testCommand, testPaths, testTimeLimitMs, fixCommand, branchPattern };
 }

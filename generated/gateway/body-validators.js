@@ -223,7 +223,7 @@ const schema_03ec75acade2 = {"type":"string","enum":["none","minimal","low","med
 
 const schema_07c92cbaafdd = {"type":"string","enum":["session:create","session:read","session:write","session:delete","session:delete_own","session:archive","session:steer","session:manage","host:grant","member:read","member:write","member:delete","billing:read","billing:read_own","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
 
-const schema_2f2c2ee70c50 = {"type":"object","properties":{"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"},"isTrusted":{"type":"boolean"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"unneededFilters":{"$ref":"spec://protocol/#/$defs/UnneededFilters"}},"required":["kind","location"]};
+const schema_1e5362b5672a = {"type":"object","properties":{"kind":{"type":"string","enum":["folder","git","github","gitlab","gitea"]},"location":{"type":"string","minLength":1,"maxLength":4096},"name":{"$ref":"spec://protocol/#/$defs/RepositoryTitle"},"credential":{"$ref":"spec://protocol/#/$defs/CredentialName"},"isTrusted":{"type":"boolean"},"setupCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"copyFiles":{"$ref":"spec://protocol/#/$defs/CopyFiles"},"runCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"fixCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"branchPattern":{"$ref":"spec://protocol/#/$defs/BranchPattern"},"testCommand":{"$ref":"spec://protocol/#/$defs/SetupCommand"},"testPaths":{"$ref":"spec://protocol/#/$defs/TestPaths"},"testTimeLimitMs":{"$ref":"spec://protocol/#/$defs/TestTimeLimit"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"unneededFilters":{"$ref":"spec://protocol/#/$defs/UnneededFilters"}},"required":["kind","location"]};
 
 const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
@@ -15303,7 +15303,7 @@ validate_whole_NewRepository.errors = [{instancePath:instancePath+"/kind",schema
 return false;
 }
 if(!(((((data0 === "folder") || (data0 === "git")) || (data0 === "github")) || (data0 === "gitlab")) || (data0 === "gitea"))){
-validate_whole_NewRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_2f2c2ee70c50.properties.kind.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/kind",schemaPath:"#/properties/kind/enum",keyword:"enum",params:{allowedValues: schema_1e5362b5672a.properties.kind.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -15481,18 +15481,46 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.branchPattern !== undefined){
-let data8 = data.branchPattern;
+if(data.fixCommand !== undefined){
+let data8 = data.fixCommand;
 const _errs20 = errors;
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data8 === "string"){
-if(data8.length > 100 && func_0044e423799d(data8) > 100){
-validate_whole_NewRepository.errors = [{instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+if(data8.length > 4000 && func_0044e423799d(data8) > 4000){
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/fixCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
 return false;
 }
 else {
 if(data8.length < 1){
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/fixCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/fixCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs20 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.branchPattern !== undefined){
+let data9 = data.branchPattern;
+const _errs23 = errors;
+const _errs24 = errors;
+if(errors === _errs24){
+if(typeof data9 === "string"){
+if(data9.length > 100 && func_0044e423799d(data9) > 100){
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+return false;
+}
+else {
+if(data9.length < 1){
 validate_whole_NewRepository.errors = [{instancePath:instancePath+"/branchPattern",schemaPath:"spec://protocol/#/$defs/BranchPattern/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -15503,24 +15531,24 @@ validate_whole_NewRepository.errors = [{instancePath:instancePath+"/branchPatter
 return false;
 }
 }
-var valid0 = _errs20 === errors;
+var valid0 = _errs23 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.testCommand !== undefined){
-let data9 = data.testCommand;
-const _errs23 = errors;
-const _errs24 = errors;
-if(errors === _errs24){
-if(typeof data9 === "string"){
-if(data9.length > 4000 && func_0044e423799d(data9) > 4000){
+let data10 = data.testCommand;
+const _errs26 = errors;
+const _errs27 = errors;
+if(errors === _errs27){
+if(typeof data10 === "string"){
+if(data10.length > 4000 && func_0044e423799d(data10) > 4000){
 validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"}];
 return false;
 }
 else {
-if(data9.length < 1){
+if(data10.length < 1){
 validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -15531,57 +15559,45 @@ validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testCommand"
 return false;
 }
 }
-var valid0 = _errs23 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.testPaths !== undefined){
-const _errs26 = errors;
-if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
-vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
-errors = vErrors.length;
-}
 var valid0 = _errs26 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.testTimeLimitMs !== undefined){
-let data11 = data.testTimeLimitMs;
-const _errs27 = errors;
-const _errs28 = errors;
-if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
-validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
+if(data.testPaths !== undefined){
+const _errs29 = errors;
+if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
+vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
+errors = vErrors.length;
 }
-if(errors === _errs28){
-if((typeof data11 == "number") && (isFinite(data11))){
-if(data11 > 3600000 || isNaN(data11)){
-validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"}];
-return false;
-}
-else {
-if(data11 < 1000 || isNaN(data11)){
-validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
-return false;
-}
-}
-}
-}
-var valid0 = _errs27 === errors;
+var valid0 = _errs29 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.workerLabels !== undefined){
+if(data.testTimeLimitMs !== undefined){
+let data12 = data.testTimeLimitMs;
 const _errs30 = errors;
-if(!(validate_type_WorkerLabels(data.workerLabels, {instancePath:instancePath+"/workerLabels",parentData:data,parentDataProperty:"workerLabels",rootData}))){
-vErrors = vErrors === null ? validate_type_WorkerLabels.errors : vErrors.concat(validate_type_WorkerLabels.errors);
-errors = vErrors.length;
+const _errs31 = errors;
+if(!(((typeof data12 == "number") && (!(data12 % 1) && !isNaN(data12))) && (isFinite(data12)))){
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs31){
+if((typeof data12 == "number") && (isFinite(data12))){
+if(data12 > 3600000 || isNaN(data12)){
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"}];
+return false;
+}
+else {
+if(data12 < 1000 || isNaN(data12)){
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"}];
+return false;
+}
+}
+}
 }
 var valid0 = _errs30 === errors;
 }
@@ -15589,16 +15605,29 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.workerLabels !== undefined){
+const _errs33 = errors;
+if(!(validate_type_WorkerLabels(data.workerLabels, {instancePath:instancePath+"/workerLabels",parentData:data,parentDataProperty:"workerLabels",rootData}))){
+vErrors = vErrors === null ? validate_type_WorkerLabels.errors : vErrors.concat(validate_type_WorkerLabels.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs33 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.unneededFilters !== undefined){
-const _errs31 = errors;
+const _errs34 = errors;
 if(!(validate_type_UnneededFilters(data.unneededFilters, {instancePath:instancePath+"/unneededFilters",parentData:data,parentDataProperty:"unneededFilters",rootData}))){
 vErrors = vErrors === null ? validate_type_UnneededFilters.errors : vErrors.concat(validate_type_UnneededFilters.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs31 === errors;
+var valid0 = _errs34 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -19078,27 +19107,17 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.testPaths !== undefined){
+if(data.fixCommand !== undefined){
+let data10 = data.fixCommand;
 const _errs56 = errors;
-if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
-vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs56 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.testTimeLimitMs !== undefined){
-let data11 = data.testTimeLimitMs;
 const _errs57 = errors;
-const _errs58 = errors;
 let valid16 = false;
+const _errs58 = errors;
 const _errs59 = errors;
-const _errs60 = errors;
-if(!(((typeof data11 == "number") && (!(data11 % 1) && !isNaN(data11))) && (isFinite(data11)))){
-const err36 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(errors === _errs59){
+if(typeof data10 === "string"){
+if(data10.length > 4000 && func_0044e423799d(data10) > 4000){
+const err36 = {instancePath:instancePath+"/fixCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4000 characters"};
 if(vErrors === null){
 vErrors = [err36];
 }
@@ -19107,10 +19126,9 @@ vErrors.push(err36);
 }
 errors++;
 }
-if(errors === _errs60){
-if((typeof data11 == "number") && (isFinite(data11))){
-if(data11 > 3600000 || isNaN(data11)){
-const err37 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"};
+else {
+if(data10.length < 1){
+const err37 = {instancePath:instancePath+"/fixCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err37];
 }
@@ -19119,9 +19137,10 @@ vErrors.push(err37);
 }
 errors++;
 }
+}
+}
 else {
-if(data11 < 1000 || isNaN(data11)){
-const err38 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"};
+const err38 = {instancePath:instancePath+"/fixCommand",schemaPath:"spec://protocol/#/$defs/SetupCommand/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err38];
 }
@@ -19131,14 +19150,12 @@ vErrors.push(err38);
 errors++;
 }
 }
-}
-}
-var _valid7 = _errs59 === errors;
+var _valid7 = _errs58 === errors;
 valid16 = valid16 || _valid7;
 if(!valid16){
-const _errs62 = errors;
-if(data11 !== null){
-const err39 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+const _errs61 = errors;
+if(data10 !== null){
+const err39 = {instancePath:instancePath+"/fixCommand",schemaPath:"#/properties/fixCommand/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err39];
 }
@@ -19147,11 +19164,11 @@ vErrors.push(err39);
 }
 errors++;
 }
-var _valid7 = _errs62 === errors;
+var _valid7 = _errs61 === errors;
 valid16 = valid16 || _valid7;
 }
 if(!valid16){
-const err40 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+const err40 = {instancePath:instancePath+"/fixCommand",schemaPath:"#/properties/fixCommand/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
 if(vErrors === null){
 vErrors = [err40];
 }
@@ -19163,38 +19180,43 @@ validate_whole_RepositoryPatch.errors = vErrors;
 return false;
 }
 else {
-errors = _errs58;
+errors = _errs57;
 if(vErrors !== null){
-if(_errs58){
-vErrors.length = _errs58;
+if(_errs57){
+vErrors.length = _errs57;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs57 === errors;
+var valid0 = _errs56 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-if(data.autoReview !== undefined){
-let data12 = data.autoReview;
+if(data.testPaths !== undefined){
+const _errs63 = errors;
+if(!(validate_type_TestPaths(data.testPaths, {instancePath:instancePath+"/testPaths",parentData:data,parentDataProperty:"testPaths",rootData}))){
+vErrors = vErrors === null ? validate_type_TestPaths.errors : vErrors.concat(validate_type_TestPaths.errors);
+errors = vErrors.length;
+}
+var valid0 = _errs63 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.testTimeLimitMs !== undefined){
+let data12 = data.testTimeLimitMs;
 const _errs64 = errors;
 const _errs65 = errors;
 let valid18 = false;
 const _errs66 = errors;
-if(!(validate_type_AutoReview(data12, {instancePath:instancePath+"/autoReview",parentData:data,parentDataProperty:"autoReview",rootData}))){
-vErrors = vErrors === null ? validate_type_AutoReview.errors : vErrors.concat(validate_type_AutoReview.errors);
-errors = vErrors.length;
-}
-var _valid8 = _errs66 === errors;
-valid18 = valid18 || _valid8;
-if(!valid18){
 const _errs67 = errors;
-if(data12 !== null){
-const err41 = {instancePath:instancePath+"/autoReview",schemaPath:"#/properties/autoReview/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(!(((typeof data12 == "number") && (!(data12 % 1) && !isNaN(data12))) && (isFinite(data12)))){
+const err41 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err41];
 }
@@ -19203,16 +19225,56 @@ vErrors.push(err41);
 }
 errors++;
 }
-var _valid8 = _errs67 === errors;
-valid18 = valid18 || _valid8;
-}
-if(!valid18){
-const err42 = {instancePath:instancePath+"/autoReview",schemaPath:"#/properties/autoReview/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(errors === _errs67){
+if((typeof data12 == "number") && (isFinite(data12))){
+if(data12 > 3600000 || isNaN(data12)){
+const err42 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/maximum",keyword:"maximum",params:{comparison: "<=", limit: 3600000},message:"must be <= 3600000"};
 if(vErrors === null){
 vErrors = [err42];
 }
 else {
 vErrors.push(err42);
+}
+errors++;
+}
+else {
+if(data12 < 1000 || isNaN(data12)){
+const err43 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"spec://protocol/#/$defs/TestTimeLimit/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1000},message:"must be >= 1000"};
+if(vErrors === null){
+vErrors = [err43];
+}
+else {
+vErrors.push(err43);
+}
+errors++;
+}
+}
+}
+}
+var _valid8 = _errs66 === errors;
+valid18 = valid18 || _valid8;
+if(!valid18){
+const _errs69 = errors;
+if(data12 !== null){
+const err44 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err44];
+}
+else {
+vErrors.push(err44);
+}
+errors++;
+}
+var _valid8 = _errs69 === errors;
+valid18 = valid18 || _valid8;
+}
+if(!valid18){
+const err45 = {instancePath:instancePath+"/testTimeLimitMs",schemaPath:"#/properties/testTimeLimitMs/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err45];
+}
+else {
+vErrors.push(err45);
 }
 errors++;
 validate_whole_RepositoryPatch.errors = vErrors;
@@ -19235,37 +19297,93 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.autoReview !== undefined){
+let data13 = data.autoReview;
+const _errs71 = errors;
+const _errs72 = errors;
+let valid20 = false;
+const _errs73 = errors;
+if(!(validate_type_AutoReview(data13, {instancePath:instancePath+"/autoReview",parentData:data,parentDataProperty:"autoReview",rootData}))){
+vErrors = vErrors === null ? validate_type_AutoReview.errors : vErrors.concat(validate_type_AutoReview.errors);
+errors = vErrors.length;
+}
+var _valid9 = _errs73 === errors;
+valid20 = valid20 || _valid9;
+if(!valid20){
+const _errs74 = errors;
+if(data13 !== null){
+const err46 = {instancePath:instancePath+"/autoReview",schemaPath:"#/properties/autoReview/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err46];
+}
+else {
+vErrors.push(err46);
+}
+errors++;
+}
+var _valid9 = _errs74 === errors;
+valid20 = valid20 || _valid9;
+}
+if(!valid20){
+const err47 = {instancePath:instancePath+"/autoReview",schemaPath:"#/properties/autoReview/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err47];
+}
+else {
+vErrors.push(err47);
+}
+errors++;
+validate_whole_RepositoryPatch.errors = vErrors;
+return false;
+}
+else {
+errors = _errs72;
+if(vErrors !== null){
+if(_errs72){
+vErrors.length = _errs72;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs71 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.workerLabels !== undefined){
-const _errs69 = errors;
+const _errs76 = errors;
 if(!(validate_type_WorkerLabels(data.workerLabels, {instancePath:instancePath+"/workerLabels",parentData:data,parentDataProperty:"workerLabels",rootData}))){
 vErrors = vErrors === null ? validate_type_WorkerLabels.errors : vErrors.concat(validate_type_WorkerLabels.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs69 === errors;
+var valid0 = _errs76 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.unneededFilters !== undefined){
-const _errs70 = errors;
+const _errs77 = errors;
 if(!(validate_type_UnneededFilters(data.unneededFilters, {instancePath:instancePath+"/unneededFilters",parentData:data,parentDataProperty:"unneededFilters",rootData}))){
 vErrors = vErrors === null ? validate_type_UnneededFilters.errors : vErrors.concat(validate_type_UnneededFilters.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs70 === errors;
+var valid0 = _errs77 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.reviewedSetup !== undefined){
-let data15 = data.reviewedSetup;
-const _errs71 = errors;
-const _errs72 = errors;
-if(errors === _errs72){
-if(typeof data15 === "string"){
-if(!pattern_48c63f0ee138.test(data15)){
+let data16 = data.reviewedSetup;
+const _errs78 = errors;
+const _errs79 = errors;
+if(errors === _errs79){
+if(typeof data16 === "string"){
+if(!pattern_48c63f0ee138.test(data16)){
 validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSetup",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{64}$"},message:"must match pattern \""+"^[0-9a-f]{64}$"+"\""}];
 return false;
 }
@@ -19275,34 +19393,35 @@ validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSe
 return false;
 }
 }
-var valid0 = _errs71 === errors;
+var valid0 = _errs78 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.isTrusted !== undefined){
-const _errs74 = errors;
+const _errs81 = errors;
 if(typeof data.isTrusted !== "boolean"){
 validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/isTrusted",schemaPath:"#/properties/isTrusted/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs74 === errors;
+var valid0 = _errs81 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.acceptedVersions !== undefined){
-const _errs76 = errors;
+const _errs83 = errors;
 if(!(validate_type_AcceptedVersions(data.acceptedVersions, {instancePath:instancePath+"/acceptedVersions",parentData:data,parentDataProperty:"acceptedVersions",rootData}))){
 vErrors = vErrors === null ? validate_type_AcceptedVersions.errors : vErrors.concat(validate_type_AcceptedVersions.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs76 === errors;
+var valid0 = _errs83 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

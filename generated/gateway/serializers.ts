@@ -907,6 +907,7 @@ export function serializeRepository(value: Repository): string {
   if (value.setupCommand !== undefined) json += ",\"setupCommand\":" + JSON.stringify(value.setupCommand);
   if (value.copyFiles !== undefined) json += ",\"copyFiles\":" + (JSON.stringify(value.copyFiles) ?? "null");
   if (value.runCommand !== undefined) json += ",\"runCommand\":" + JSON.stringify(value.runCommand);
+  if (value.fixCommand !== undefined) json += ",\"fixCommand\":" + JSON.stringify(value.fixCommand);
   if (value.branchPattern !== undefined) json += ",\"branchPattern\":" + JSON.stringify(value.branchPattern);
   if (value.testCommand !== undefined) json += ",\"testCommand\":" + JSON.stringify(value.testCommand);
   if (value.testPaths !== undefined) json += ",\"testPaths\":" + (JSON.stringify(value.testPaths) ?? "null");
@@ -1139,6 +1140,7 @@ export function serializeLanding(value: Landing): string {
   if (value.findings !== undefined) json += ",\"findings\":" + `[${value.findings.map(serializeLandingFinding).join(",")}]`;
   if (value.discardId !== undefined) json += ",\"discardId\":\"" + value.discardId + "\"";
   if (value.reviewer !== undefined) json += ",\"reviewer\":" + JSON.stringify(value.reviewer);
+  if (value.lacksFixCommand !== undefined) json += ",\"lacksFixCommand\":" + value.lacksFixCommand;
   if (value.pullRequestUrl !== undefined) json += ",\"pullRequestUrl\":" + JSON.stringify(value.pullRequestUrl);
   if (value.usage !== undefined) json += ",\"usage\":" + serializeTurnUsage(value.usage);
   return json + "}";
@@ -2216,6 +2218,7 @@ export function serializeRepositorySetup(value: RepositorySetup): string {
   if (value.setupCommand !== undefined) json += ",\"setupCommand\":" + JSON.stringify(value.setupCommand);
   if (value.copyFiles !== undefined) json += ",\"copyFiles\":" + (JSON.stringify(value.copyFiles) ?? "null");
   if (value.runCommand !== undefined) json += ",\"runCommand\":" + JSON.stringify(value.runCommand);
+  if (value.fixCommand !== undefined) json += ",\"fixCommand\":" + JSON.stringify(value.fixCommand);
   if (value.branchPattern !== undefined) json += ",\"branchPattern\":" + JSON.stringify(value.branchPattern);
   if (value.testCommand !== undefined) json += ",\"testCommand\":" + JSON.stringify(value.testCommand);
   if (value.testPaths !== undefined) json += ",\"testPaths\":" + (JSON.stringify(value.testPaths) ?? "null");

@@ -1714,6 +1714,11 @@ export interface ArchivedRepository {
   copyFiles?: CopyFiles;
   /** Command that starts the application for a preview, such as `npm run dev`. */
   runCommand?: SetupCommand;
+  /**
+   * Command that updates lock files, formats code and runs generators, such as `npm install && npm run format`. A landing runs it on a fresh
+   * copy before a repair and after one, with the time limit of a test run, and commits the files that it writes.
+   */
+  fixCommand?: SetupCommand;
   /** Name of the branch of each new session. By default `diminuendo/{slug}-{id}`. */
   branchPattern?: BranchPattern;
   /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
@@ -6657,6 +6662,8 @@ export interface Landing {
   discardId?: DiscardId;
   /** Agent that reads the new code of its repairs. Absent if a person has to. */
   reviewer?: AgentType;
+  /** True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none. */
+  lacksFixCommand?: boolean;
   /** Page of its pull request. */
   pullRequestUrl?: string;
   /** Number of all its repairs. */
@@ -6735,7 +6742,7 @@ export interface LandingReview {
 /**
  * State of a landing. The last three are final.
  * - `queued`: it waits for older landings of the same repository and base.
- * - `testing`: the gateway merges the work with the base, and tests the result.
+ * - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
  * - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
  * - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
  * - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
@@ -6765,11 +6772,11 @@ export interface LandingStatus {
 export interface LandingStep {
   /** Time of the step. */
   at: Instant;
-  /** Kind of the step. `flaky` is a failure that did not repeat. */
-  kind: "approved" | "rejected" | "passed" | "failed" | "flaky" | "repair" | "review" | "pushed" | "rerun" | "held" | "ended";
+  /** Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command. */
+  kind: "approved" | "rejected" | "passed" | "failed" | "flaky" | "fixed" | "repair" | "review" | "pushed" | "rerun" | "held" | "ended";
   /** Description for people. */
   text: ErrorMessage;
-  /** Excerpt of the output of a failed test run. Lists of landings omit it. */
+  /** Excerpt of the output of a failed test run or fix command. Lists of landings omit it. */
   output?: string;
 }
 
@@ -7923,6 +7930,11 @@ export interface NewRepository {
   copyFiles?: CopyFiles;
   /** Command that starts the application for a preview, such as `npm run dev`. */
   runCommand?: SetupCommand;
+  /**
+   * Command that updates lock files, formats code and runs generators, such as `npm install && npm run format`. A landing runs it on a fresh
+   * copy before a repair and after one, with the time limit of a test run, and commits the files that it writes.
+   */
+  fixCommand?: SetupCommand;
   /** Name of the branch of each new session. By default `diminuendo/{slug}-{id}`. */
   branchPattern?: BranchPattern;
   /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
@@ -9296,6 +9308,11 @@ export interface Repository {
   copyFiles?: CopyFiles;
   /** Command that starts the application for a preview, such as `npm run dev`. */
   runCommand?: SetupCommand;
+  /**
+   * Command that updates lock files, formats code and runs generators, such as `npm install && npm run format`. A landing runs it on a fresh
+   * copy before a repair and after one, with the time limit of a test run, and commits the files that it writes.
+   */
+  fixCommand?: SetupCommand;
   /** Name of the branch of each new session. By default `diminuendo/{slug}-{id}`. */
   branchPattern?: BranchPattern;
   /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
@@ -9351,6 +9368,8 @@ export interface RepositoryFile {
   runCommand?: CommandOrBlank;
   /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
   testCommand?: CommandOrBlank;
+  /** Command that updates lock files, formats code and runs generators during a landing, such as `npm install && npm run format`. */
+  fixCommand?: CommandOrBlank;
   /** Ignored files of a folder that each new clone gets, such as `.env`. */
   copyFiles?: CopyFiles;
   /** Name of the branch of each new session. By default `diminuendo/{slug}-{id}`. */
@@ -9431,6 +9450,8 @@ export interface RepositoryPatch {
   branchPattern?: BranchPattern | null;
   /** New command that runs the tests. */
   testCommand?: SetupCommand | null;
+  /** New command that updates lock files, formats code and runs generators. An open landing gets it with its next approval. */
+  fixCommand?: SetupCommand | null;
   /** New patterns of test files. An empty list restores the default. */
   testPaths?: TestPaths;
   /** New time limit of a test run, in milliseconds. */
@@ -9492,6 +9513,11 @@ export interface RepositorySetup {
   copyFiles?: CopyFiles;
   /** Command that starts the application for a preview, such as `npm run dev`. */
   runCommand?: SetupCommand;
+  /**
+   * Command that updates lock files, formats code and runs generators, such as `npm install && npm run format`. A landing runs it on a fresh
+   * copy before a repair and after one, with the time limit of a test run, and commits the files that it writes.
+   */
+  fixCommand?: SetupCommand;
   /** Name of the branch of each new session. By default `diminuendo/{slug}-{id}`. */
   branchPattern?: BranchPattern;
   /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */

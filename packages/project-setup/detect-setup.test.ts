@@ -24,7 +24,7 @@ test.each([
 ])("a package with %j and %j is installed by %s", (files, fields, setupCommand) => {
   const [name] = setupCommand.split(" ");
   const commands = { setupCommand, runCommand: `${name} run dev`, testCommand: `${name} run test` };
-  expect(detect(files, { "package.json": { ...APP, ...fields } })).toEqual({ commands, packages: [] });
+  expect(detect(files, { "package.json": { ...APP, ...fields } })).toMatchObject({ commands, packages: [] });
 });
 
 test.each<[string, Record<string, string | object>, (string | undefined)[]]>([
@@ -56,7 +56,76 @@ test.each<[string, Record<string, string | object>, (string | undefined)[]]>([
   ["", { Makefile: "install:\nsetup := 1\nrun: a\ncheck:\n" }, [undefined, "make run", "make check"]],
   ["go.mod", { Makefile: "test:\ndev:\n" }, ["go mod download", "make dev", "go test ./..."]],
 ])("%j with %j", (files, texts, [setupCommand, runCommand, testCommand]) => {
-  expect(detect(files, texts).commands).toEqual({ setupCommand, runCommand, testCommand });
+  const { fixCommand: _fix, ...commands } = detect(files, texts).commands;
+  expect(commands).toEqual({ setupCommand, runCommand, testCommand });
+});
+
+const CI = ".github/workflows/ci.yml";
+const runs = (...commands: string[]) => commands.map((command) => `      - run: ${command}\n`).join("");
+const TOOLED = {
+  scripts: { test: "x", lint: "x", types: "x", deploy: "x", codegen: "x", format: "prettier --check .", "format:fix": "x" },
+  devDependencies: { typescript: "1" },
+};
+
+test.each<[string, Record<string, string | object>, string, string | undefined]>([
+  ["", { "package.json": APP, [CI]: runs("npm run lint", "npx eslint .") }, "npm run test", undefined],
+  [
+    "package-lock.json",
+    { "package.json": TOOLED, [CI]: `${runs("npm ci && npm run lint", "npx tsc --noEmit", "npm run deploy")}# npm run types` },
+    "npm run test && npm run lint && npx tsc --noEmit",
+    "npm install --package-lock-only && npm run codegen && npm run format:fix",
+  ],
+  [
+    "pnpm-lock.yaml",
+    { "package.json": { scripts: { test: "x", types: "x", fmt: "prettier -l ." } }, [CI]: 'commands: >\n  [\n  "types",\n  "test"\n  ]' },
+    "pnpm run test && pnpm run types",
+    "pnpm install --lockfile-only",
+  ],
+  ["yarn.lock", { "package.json": APP }, "yarn run test", "yarn install"],
+  ["yarn.lock .yarnrc.yml", { "package.json": APP }, "yarn run test", "yarn install --mode update-lockfile"],
+  [
+    "uv.lock pytest.ini",
+    {
+      "pyproject.toml":
+        '[dependency-groups]\ndev = ["ruff"]\ntyping = [\n  "mypy",\n]\n[tool.tox.env.a]\ncommands = [\n  ["mypy", "src"],\n]',
+      ".pre-commit-config.yaml": "- id: ruff\n- id: ruff-format",
+      [CI]: runs("uv run tox run", "uv run pre-commit run"),
+    },
+    "uv run python -m pytest && uv run --group typing mypy src && uv run ruff check --no-fix && uv run ruff format --check",
+    "uv lock && uv run ruff format",
+  ],
+  [
+    "poetry.lock pytest.ini",
+    {
+      "pyproject.toml": '[tool.poetry.group.dev.dependencies]\nblack = "1"\n[tool.mypy]\n',
+      Makefile: "lint:\n\tpoetry run black --check src\n\tpoetry run mypy\nother:\n\tblack --check .\n",
+      [CI]: runs("make lint"),
+    },
+    "poetry run python -m pytest && poetry run black --check src",
+    "(poetry lock --no-update || poetry lock) && poetry run black src",
+  ],
+  [
+    "go.mod",
+    { ".gitlab-ci.yml": "  - go vet ./...\n  - go generate ./..." },
+    "go test ./... && go vet ./...",
+    "go mod tidy && go generate ./... && go fmt ./...",
+  ],
+  ["Cargo.toml", { [CI]: runs("cargo clippy $FLAGS", "cargo fmt; rm x") }, "cargo test", undefined],
+  [
+    "Cargo.toml Cargo.lock",
+    { [CI]: runs("cargo fmt --check", "cargo clippy -- -D warnings") },
+    "cargo test && cargo clippy -- -D warnings && cargo fmt --check",
+    "cargo update --workspace && cargo fmt --all",
+  ],
+  [
+    "api/go.mod",
+    { [CI]: `working-directory: ./api\n${runs("go vet ./...")}` },
+    "(cd api && go test ./...) &&\n(cd api && go vet ./...)",
+    "cd api && go mod tidy && go fmt ./...",
+  ],
+])("the checks of CI and the fix command of %j with %j", (files, texts, testCommand, fixCommand) => {
+  const { commands } = detect(files, texts);
+  expect([commands.testCommand, commands.fixCommand]).toEqual([testCommand, fixCommand]);
 });
 
 test("a monorepo is installed once for each workspace, and offers its packages", () => {
@@ -68,8 +137,9 @@ test("a monorepo is installed once for each workspace, and offers its packages",
   const [pnpm, shop] = ["pnpm install --frozen-lockfile", "cd 'apps/ada'\\''s shop' && pnpm run"];
   const setupCommand = `${pnpm} &&\n(cd api && uv sync --locked)`;
   const testCommand = "pnpm -r --if-present run test &&\n(cd api && uv run python -m pytest)";
-  expect(commands).toEqual({ setupCommand, runCommand: `${shop} dev`, testCommand });
-  expect(packages).toEqual([
+  const fixCommand = "pnpm install --lockfile-only &&\n(cd api && uv lock)";
+  expect(commands).toEqual({ setupCommand, runCommand: `${shop} dev`, testCommand, fixCommand });
+  expect(packages).toMatchObject([
     { path: "api", commands: { setupCommand, testCommand: "cd api && uv run python -m pytest" } },
     { path: "apps/ada's shop", commands: { setupCommand: pnpm, runCommand: `${shop} dev`, testCommand: `${shop} test` } },
   ]);

@@ -1,4 +1,5 @@
 import { shellWord } from "../text-files/shell-words.ts";
+import { CI_PATH, ciCommands } from "./ci-commands.ts";
 import { type Commands, ECOSYSTEMS, MANIFESTS, MARKERS, makeCommands, type ProjectFolder, type Tools } from "./ecosystems.ts";
 
 /** Commands for the shell, to be run at the top of a repository. */
@@ -6,6 +7,7 @@ export interface DetectedCommands {
   readonly setupCommand?: string;
   readonly runCommand?: string;
   readonly testCommand?: string;
+  readonly fixCommand?: string;
 }
 
 /** The commands for a whole repository, and for each of its packages if it has several. */
@@ -21,6 +23,12 @@ interface Project extends Commands {
   readonly root?: Project | undefined;
 }
 
+/** A command, and the folder in which it runs. */
+interface Step {
+  readonly path: string;
+  readonly command: string;
+}
+
 /** Maximum number of folders in the path of a file that counts. */
 const MAX_DEPTH = 5;
 /** Number of independent projects above which a repository is not installed as a whole. */
@@ -34,15 +42,15 @@ const KNOWN_PATH = new RegExp(`(?:^|/)(?:${KNOWN.join("|").replaceAll(".", "\\."
 
 /** Whether `detectSetup` needs to know of a file. Pure. */
 export function isProjectFile(path: string): boolean {
-  return KNOWN_PATH.test(path) && !SKIPPED.test(path) && path.split("/").length <= MAX_DEPTH + 1;
+  return CI_PATH.test(path) || (KNOWN_PATH.test(path) && !SKIPPED.test(path) && path.split("/").length <= MAX_DEPTH + 1);
 }
 
 /** Whether `detectSetup` needs the text of such a file. Pure. */
 export function isManifest(path: string): boolean {
-  return MANIFESTS.includes(path.slice(path.lastIndexOf("/") + 1));
+  return CI_PATH.test(path) || MANIFESTS.includes(path.slice(path.lastIndexOf("/") + 1));
 }
 
-/** Suggests the commands that install, run and test a repository. Pure. @param files texts of its project files, by path */
+/** Suggests the commands that install, run, test and fix a repository. Pure. @param files texts of its project files, by path */
 export function detectSetup(files: ReadonlyMap<string, string>, tools: Tools = {}): DetectedSetup {
   const projects = projectsIn(files, tools);
   const independent = projects.filter(({ root, path }) => root === undefined && !AUXILIARY.test(path));
@@ -65,10 +73,24 @@ export function detectSetup(files: ReadonlyMap<string, string>, tools: Tools = {
 function projectsIn(files: ReadonlyMap<string, string>, tools: Tools): Project[] {
   const paths = new Set([...files.keys()].map((path) => path.slice(0, Math.max(0, path.lastIndexOf("/")))));
   const depthOf = (path: string) => (path === "" ? 0 : path.split("/").length);
+  const workflows = [...files].flatMap(([path, text]) =>
+    CI_PATH.test(path) ? { text, folders: new Set(text.match(/(?<=working-directory: ["']?(?:\.\/)?)\w[\w./-]*\b/g)) } : [],
+  );
   const folders = [...paths]
     .sort()
     .sort((one, other) => depthOf(one) - depthOf(other))
-    .map((path): ProjectFolder => ({ path, text: (name) => files.get(path === "" ? name : `${path}/${name}`) }));
+    .map((path): ProjectFolder => {
+      const text = (name: string) => files.get(path === "" ? name : `${path}/${name}`);
+      const own = path === "" ? workflows : workflows.filter(({ folders }) => folders.has(path));
+      return {
+        path,
+        text,
+        ci: ciCommands(
+          own.map((workflow) => workflow.text),
+          text,
+        ),
+      };
+    });
   const roots = ECOSYSTEMS.map(() => new Map<ProjectFolder, Project>());
   return folders.flatMap((folder) => {
     const own = ECOSYSTEMS.flatMap(({ isProject, includes, commands }, index): Project[] => {
@@ -91,20 +113,26 @@ function isBelow(folder: ProjectFolder, outer: ProjectFolder): boolean {
 
 function combined(installed: readonly Project[], started: readonly Project[], tested: readonly Project[]): DetectedCommands {
   const application = started.filter(({ run }) => run !== undefined).slice(0, 1);
+  const tests = steps(tested, "test");
   const commands = {
-    setupCommand: chain(installed, "install"),
-    runCommand: chain(application, "run"),
-    testCommand: chain(tested, "test"),
+    setupCommand: chain(steps(installed, "install")),
+    runCommand: chain(steps(application, "run")),
+    // The checks come last, because they may need a build, and a review that runs a single test file drops the later steps.
+    testCommand: chain(tests.length === 0 ? [] : [...tests, ...steps(tested, "check")]),
+    fixCommand: chain(steps(installed, "fix")),
   };
   return Object.fromEntries(Object.entries(commands).filter(([, command]) => command !== ""));
 }
 
-/** Joins one command of some projects, so that each runs in its folder and the first failure ends all. */
-function chain(projects: readonly Project[], name: keyof Commands): string {
-  const steps = projects.filter((project) => project[name] !== undefined);
-  const lines = steps.map(({ path, [name]: command }) => {
+function steps(projects: readonly Project[], name: keyof Commands): Step[] {
+  return projects.flatMap(({ path, [name]: command }) => (command === undefined ? [] : { path, command }));
+}
+
+/** Joins commands, so that each runs in its folder and the first failure ends all. */
+function chain(all: readonly Step[]): string {
+  const lines = all.map(({ path, command }) => {
     const moved = `cd ${shellWord(path)} && ${command}`;
-    return path === "" ? command : steps.length === 1 ? moved : `(${moved})`;
+    return path === "" ? command : all.length === 1 ? moved : `(${moved})`;
   });
-  return lines.join(" &&\n");
+  return lines.join(all.every(({ path }) => path === "") ? " && " : " &&\n");
 }

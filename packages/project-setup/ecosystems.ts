@@ -6,6 +6,8 @@ export interface ProjectFolder {
   readonly path: string;
   /** Returns the text of a file below it, which is empty unless it is a manifest; undefined if the file does not exist. */
   readonly text: (name: string) => string | undefined;
+  /** The commands that CI runs for it. */
+  readonly ci: readonly string[];
 }
 
 /** Commands for the shell, to be run in the folder of their project. */
@@ -13,6 +15,10 @@ export interface Commands {
   readonly install?: string | undefined;
   readonly run?: string | undefined;
   readonly test?: string | undefined;
+  /** The type check and the linters that CI runs. */
+  readonly check?: string | undefined;
+  /** Updates the lock file, runs generators and formats the code. */
+  readonly fix?: string | undefined;
 }
 
 /** Optional programs of the machine that runs the commands. */
@@ -49,7 +55,7 @@ const MAKEFILES = ["GNUmakefile", "makefile", "Makefile"];
 
 /** Files whose text the ecosystems read. */
 export const MANIFESTS: readonly string[] = [
-  ...["package.json", "composer.json", "Cargo.toml", "pom.xml"],
+  ...["package.json", "composer.json", "Cargo.toml", "pom.xml", "tox.ini", ".pre-commit-config.yaml"],
   ...[...PYTHON_MANIFESTS, ...GRADLE_BUILDS, ...MAKEFILES],
 ];
 
@@ -57,24 +63,43 @@ export const MANIFESTS: readonly string[] = [
 export const MARKERS: readonly string[] = [
   ...[...Object.keys(NODE_LOCKS), "pnpm-workspace.yaml", ".yarnrc.yml"],
   ...["uv.lock", "poetry.lock", "pdm.lock", "Pipfile.lock", "manage.py", "pytest.ini", "conftest.py", "tests/__init__.py"],
-  ...["Cargo.lock", "src/main.rs", "go.mod", "main.go", "mvnw", "gradlew", ...GRADLE_SETTINGS],
+  ...["Cargo.lock", "rustfmt.toml", ".rustfmt.toml", "src/main.rs", "go.mod", "main.go", "mvnw", "gradlew", ...GRADLE_SETTINGS],
   ...["Gemfile", ".rspec", "Rakefile", "bin/rails", "bin/dev", "artisan", "phpunit.xml", "phpunit.xml.dist"],
 ];
+
+/** Names of scripts that check types, lint, or check the format. */
+const CHECK_SCRIPT = /^(?:lint|types?$|type-?check|tsc|check|(?:format|fmt|prettier)[:-]check|test:(?:types?|lint))/;
+/** Packages with such programs, by the start of their commands. */
+const NODE_CHECKERS = { tsc: "typescript", eslint: "eslint", prettier: "prettier", biome: "@biomejs/biome", oxlint: "oxlint" };
 
 const node: Ecosystem = {
   isProject: (folder) => has(folder, "package.json"),
   includes: (root, member) => isNodeWorkspace(root) && !has(member, ...Object.keys(NODE_LOCKS)),
   commands(folder, root) {
     const { scripts, dependencies, devDependencies } = jsonOf(folder, "package.json");
-    const { name, install, testAll } = nodeManager(root);
+    const { name, install, testAll, lock } = nodeManager(root);
     const isDefined = (script: string) => isScript(fieldsOf(scripts)[script]);
     const runOf = (...names: string[]) => names.filter(isDefined).map((script) => `${name} run ${script}`)[0];
     const isWorkspace = isNodeWorkspace(folder);
-    const needsInstall = isWorkspace || Object.keys({ ...fieldsOf(dependencies), ...fieldsOf(devDependencies) }).length > 0;
+    const packages = Object.keys({ ...fieldsOf(dependencies), ...fieldsOf(devDependencies) });
+    const needsInstall = isWorkspace || packages.length > 0;
+    const checks = folder.ci.map((command) => {
+      const script = /^(?:npm|pnpm|yarn|bun)(?: run| -s| --silent)* ([\w:-]+)$/.exec(command)?.[1] ?? "";
+      if (CHECK_SCRIPT.test(script) && isDefined(script)) return runOf(script);
+      const call = command.replace(/^(?:pnpm|yarn|bunx) /, "");
+      const isChecker = Object.entries(NODE_CHECKERS).some(([program, from]) => call.split(" ")[0] === program && packages.includes(from));
+      return isChecker ? `${{ npm: "npx", bun: "bunx" }[name] ?? name} ${call}` : undefined;
+    });
+    const formatters = ["format:write", "format:fix", "prettier:write", "prettier:fix", "format", "fmt"];
+    const writing = formatters.filter((script) => !/ (?:--check|--list-different|-[cl])\b/.test(String(fieldsOf(scripts)[script])));
+    // In projects with Nuxt, `generate` builds the site.
+    const generator = runOf("codegen", ...(packages.includes("nuxt") ? [] : ["generate"]), "gen");
     return {
       install: needsInstall ? install : undefined,
       run: runOf("dev", "develop", "start:dev", "start", "serve"),
       test: runOf("test", "test:unit") ?? (isWorkspace ? testAll : undefined),
+      check: all(...checks),
+      fix: all(lock, generator, runOf(...writing)),
     };
   },
 };
@@ -88,7 +113,7 @@ function isNodeWorkspace(folder: ProjectFolder): boolean {
   return has(folder, "pnpm-workspace.yaml") || jsonOf(folder, "package.json")["workspaces"] !== undefined;
 }
 
-function nodeManager(root: ProjectFolder): { name: string; install: string; testAll: string | undefined } {
+function nodeManager(root: ProjectFolder): { name: string; install: string; testAll: string | undefined; lock: string | false } {
   const { packageManager, devEngines } = jsonOf(root, "package.json");
   const declared = packageManager ?? fieldsOf(fieldsOf(devEngines)["packageManager"])["name"];
   const [, named, major] = /^(npm|pnpm|yarn|bun)(?:@(\d+)|$)/.exec(typeof declared === "string" ? declared : "") ?? [];
@@ -97,7 +122,8 @@ function nodeManager(root: ProjectFolder): { name: string; install: string; test
   const isLocked = locked.includes(name);
   if (name === "npm") {
     // A new lock file would be a change of every session.
-    return { name, install: isLocked ? "npm ci" : "npm install --no-package-lock", testAll: "npm run test --workspaces --if-present" };
+    const install = isLocked ? "npm ci" : "npm install --no-package-lock";
+    return { name, install, testAll: "npm run test --workspaces --if-present", lock: isLocked && "npm install --package-lock-only" };
   }
   const isModernYarn = name === "yarn" && (major === undefined ? has(root, ".yarnrc.yml") : Number(major) > 1);
   const frozen = isModernYarn ? " --immutable" : " --frozen-lockfile";
@@ -105,8 +131,12 @@ function nodeManager(root: ProjectFolder): { name: string; install: string; test
   const testAll = isModernYarn
     ? "yarn workspaces foreach --all run test"
     : { pnpm: "pnpm -r --if-present run test", bun: "bun run --filter '*' test" }[name];
-  return { name, install: `${name} install${isLocked ? frozen : ""}`, testAll };
+  const onlyLock = isModernYarn ? " --mode update-lockfile" : name === "pnpm" ? " --lockfile-only" : "";
+  return { name, install: `${name} install${isLocked ? frozen : ""}`, testAll, lock: isLocked && `${name} install${onlyLock}` };
 }
+
+/** Version 1 of Poetry upgrades all packages without this option, and version 2 rejects it. */
+const POETRY_LOCK = "(poetry lock --no-update || poetry lock)";
 
 const python: Ecosystem = {
   isProject: (folder) =>
@@ -118,9 +148,33 @@ const python: Ecosystem = {
     const usesPytest = isDeclared || has(folder, "pytest.ini", "conftest.py", "tests/conftest.py");
     const others = first(folder, { "manage.py": "manage.py test", "tests/__init__.py": "-m unittest" });
     const test = usesPytest ? "-m pytest" : others;
-    return { install, run: first(folder, { "manage.py": `${prefix}python manage.py runserver` }), test: test && `${prefix}python ${test}` };
+    const call = (command: string | undefined) => command && pythonTool(root, prefix, command);
+    const checkers = [/^(?:mypy|pyright)\b/, /^(?:ruff check|flake8|pylint)\b/, /^(?:ruff format|black)\b.* --check/];
+    const [types, linter, format] = checkers.map((pattern) => folder.ci.find((command) => pattern.test(command) && call(command)));
+    const locks = { "uv.lock": "uv lock", "pdm.lock": "pdm lock --update-reuse", "poetry.lock": POETRY_LOCK };
+    return {
+      install,
+      run: first(folder, { "manage.py": `${prefix}python manage.py runserver` }),
+      test: test && `${prefix}python ${test}`,
+      check: all(call(types), call(linter?.replace(/^ruff check(?!.*fix)/, "$& --no-fix")), call(format)),
+      fix: all(first(folder, locks), call(format?.replace(/ --(?:check|diff)\b/g, ""))),
+    };
   },
 };
+
+/** Returns the call of a program in the environment of a project; undefined unless that has it. */
+function pythonTool(root: ProjectFolder, prefix: string, command: string): string | undefined {
+  const dependency = new RegExp(`(?:^|["'])${command.split(" ")[0]}(?![\\w.-])`, "m");
+  if (REQUIREMENTS.some((name) => dependency.test(root.text(name) ?? ""))) return prefix + command;
+  const tables = (root.text("pyproject.toml") ?? "").split(/^(?=\[)/m);
+  const table = tables.find((one) => /^\[(?:project\]|tool\.(?:uv|pdm)\]|.*dependenc)/.test(one) && dependency.test(one));
+  if (table === undefined) return undefined;
+  const list = /^[\w-]+/.exec(table.split(/^(?=[\w-]+ *=)/m).find((entry) => dependency.test(entry)) ?? "")?.[0] ?? "";
+  const option = table.startsWith("[dependency-groups]") ? "--group" : table.startsWith("[project.optional") ? "--extra" : undefined;
+  if (option === undefined || (option === "--extra" && developmentExtras(root).includes(list))) return prefix + command;
+  if (prefix === "uv run ") return `${prefix}${list === "dev" ? "" : `${option} ${list} `}${command}`;
+  return option === "--group" && prefix !== ".venv/bin/" ? prefix + command : undefined;
+}
 
 function pythonManager(root: ProjectFolder): [install: string, prefix: string] | undefined {
   const packages = pyprojectHas(root, "[tool.uv.workspace]") ? " --all-packages" : "";
@@ -182,11 +236,18 @@ const composer: Ecosystem = {
 const cargo: Ecosystem = {
   isProject: (folder) => has(folder, "Cargo.toml"),
   includes: (root, member) => isCargoWorkspace(root) && !has(member, "Cargo.lock"),
-  commands: (folder) => ({
-    install: has(folder, "Cargo.lock") ? "cargo fetch --locked" : "cargo fetch",
-    run: first(folder, { "src/main.rs": "cargo run" }),
-    test: isCargoWorkspace(folder) ? "cargo test --workspace" : "cargo test",
-  }),
+  commands(folder) {
+    const [linter, format] = ["cargo clippy", "cargo fmt"].map((start) => folder.ci.find((command) => command.startsWith(start)));
+    // In a project that does not use it, the formatter would rewrite every file.
+    const isFormatted = format !== undefined || has(folder, "rustfmt.toml", ".rustfmt.toml");
+    return {
+      install: has(folder, "Cargo.lock") ? "cargo fetch --locked" : "cargo fetch",
+      run: first(folder, { "src/main.rs": "cargo run" }),
+      test: isCargoWorkspace(folder) ? "cargo test --workspace" : "cargo test",
+      check: all(linter, format),
+      fix: all(has(folder, "Cargo.lock") && "cargo update --workspace", isFormatted && "cargo fmt --all"),
+    };
+  },
 };
 
 function isCargoWorkspace({ text }: ProjectFolder): boolean {
@@ -197,7 +258,9 @@ const go: Ecosystem = {
   isProject: (folder) => has(folder, "go.mod"),
   commands(folder) {
     const program = [".", "./cmd/server", "./cmd/api", "./cmd/web", "./cmd"].find((path) => has(folder, `${path}/main.go`.slice(2)));
-    return { install: "go mod download", run: program && `go run ${program}`, test: "go test ./..." };
+    const [check, generator] = ["go vet", "go generate"].map((start) => folder.ci.find((command) => command.startsWith(start)));
+    const fix = all("go mod tidy", generator, "go fmt ./...");
+    return { install: "go mod download", run: program && `go run ${program}`, test: "go test ./...", check, fix };
   },
 };
 
@@ -235,6 +298,11 @@ export function makeCommands({ text }: ProjectFolder): Commands {
   const target = (...names: string[]) =>
     names.filter((name) => new RegExp(`^${name} *:(?!:?=)`, "m").test(makefile)).map((name) => `make ${name}`)[0];
   return { install: target("setup", "bootstrap", "deps"), run: target("dev", "run", "serve", "start"), test: target("test", "check") };
+}
+
+/** Joins the commands that exist, each once. */
+function all(...commands: (string | false | undefined)[]): string | undefined {
+  return [...new Set(commands.filter(Boolean))].join(" && ") || undefined;
 }
 
 function has({ text }: ProjectFolder, ...names: string[]): boolean {

@@ -14,6 +14,7 @@ import { PERMISSION_RULE_TABLE } from "../repositories/permission-rules/permissi
 import { SESSION_PUSHES_TABLE } from "../repositories/remotes/session-pushes-migration.ts";
 import {
   BRANCH_PATTERN_COLUMN,
+  FIX_COMMAND_COLUMN,
   PROJECT_COLUMN,
   REPOSITORY_SETUP_COLUMNS,
   REPOSITORY_TABLES,
@@ -75,6 +76,7 @@ export const MIGRATIONS = orderMigrations([
   STATUS_TABLES,
   TENANT_TABLES,
   UNNEEDED_FILTERS_COLUMN,
+  FIX_COMMAND_COLUMN,
   TRANSFER_TABLES,
   TRUST_COLUMNS,
   UNATTENDED_WORK_TABLES,

@@ -93,6 +93,7 @@ export function storedCloneSettings(given: Partial<CloneSettings>): CloneSetting
     setupCommand,
     copyFiles,
     runCommand,
+    fixCommand: given.fixCommand ?? null,
     branchPattern: given.branchPattern ?? null,
     workerLabels,
     unneededFilters: given.unneededFilters?.length ? given.unneededFilters : null,
@@ -103,9 +104,9 @@ export function storedCloneSettings(given: Partial<CloneSettings>): CloneSetting
 
 /** Returns stored settings as responses and archives contain them. Pure. */
 export function presentCloneSettings(stored: CloneSettings): Pick<NewRepository, keyof CloneSettings> {
-  const { setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, workerLabels } = stored;
+  const { setupCommand, copyFiles, runCommand, fixCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, workerLabels } = stored;
   return {
-    ...omitNull({ setupCommand, runCommand, branchPattern, testCommand, testTimeLimitMs }),
+    ...omitNull({ setupCommand, runCommand, fixCommand, branchPattern, testCommand, testTimeLimitMs }),
     ...(copyFiles && { copyFiles: [...copyFiles] }),
     ...(testPaths && { testPaths: [...testPaths] }),
     ...(workerLabels && { workerLabels: [...workerLabels] }),

@@ -80,3 +80,11 @@ export const UNNEEDED_FILTERS_COLUMN = {
   part: 4,
   sql: "ALTER TABLE repositories ADD COLUMN unneeded_filters TEXT;",
 } as const;
+
+/** Column for the command that updates lock files, formats code and runs generators. */
+export const FIX_COMMAND_COLUMN = {
+  database: "registry",
+  version: 34,
+  part: 5,
+  sql: "ALTER TABLE repositories ADD COLUMN fix_command TEXT;",
+} as const;

@@ -23,7 +23,7 @@ union LandingWay {
 /**
  * State of a landing. The last three are final.
  * - `queued`: it waits for older landings of the same repository and base.
- * - `testing`: the gateway merges the work with the base, and tests the result.
+ * - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
  * - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
  * - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
  * - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
@@ -205,13 +205,13 @@ model LandingStep {
   /** Time of the step. */
   at: Instant;
 
-  /** Kind of the step. `flaky` is a failure that did not repeat. */
-  kind: "approved" | "rejected" | "passed" | "failed" | "flaky" | "repair" | "review" | "pushed" | "rerun" | "held" | "ended";
+  /** Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command. */
+  kind: "approved" | "rejected" | "passed" | "failed" | "flaky" | "fixed" | "repair" | "review" | "pushed" | "rerun" | "held" | "ended";
 
   /** Description for people. */
   text: ErrorMessage;
 
-  /** Excerpt of the output of a failed test run. Lists of landings omit it. */
+  /** Excerpt of the output of a failed test run or fix command. Lists of landings omit it. */
   output?: string;
 }
 
@@ -278,6 +278,10 @@ model Landing {
 
   /** Agent that reads the new code of its repairs. Absent if a person has to. */
   reviewer?: AgentType;
+
+  /** True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none. */
+  lacksFixCommand?: boolean;
+
 
   /** Page of its pull request. */
   pullRequestUrl?: string;

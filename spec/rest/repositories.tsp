@@ -231,6 +231,9 @@ model RepositoryPatch {
   /** New command that runs the tests. */
   testCommand?: SetupCommand | null;
 
+  /** New command that updates lock files, formats code and runs generators. An open landing gets it with its next approval. */
+  fixCommand?: SetupCommand | null;
+
   /** New patterns of test files. An empty list restores the default. */
   testPaths?: TestPaths;
 

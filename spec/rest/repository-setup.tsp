@@ -30,6 +30,12 @@ model RepositorySetup {
   /** Command that starts the application for a preview, such as `npm run dev`. */
   runCommand?: SetupCommand;
 
+  /**
+   * Command that updates lock files, formats code and runs generators, such as `npm install && npm run format`. A landing runs it on a fresh
+   * copy before a repair and after one, with the time limit of a test run, and commits the files that it writes.
+   */
+  fixCommand?: SetupCommand;
+
   /** Name of the branch of each new session. By default `diminuendo/{slug}-{id}`. */
   branchPattern?: BranchPattern;
 
@@ -64,7 +70,10 @@ model RepositoryFile {
   /** Command that runs the tests and exits with 0 if they pass, such as `npm test`. */
   testCommand?: CommandOrBlank;
 
-  ...OmitProperties<RepositorySetup, "setupCommand" | "runCommand" | "testCommand">;
+  /** Command that updates lock files, formats code and runs generators during a landing, such as `npm install && npm run format`. */
+  fixCommand?: CommandOrBlank;
+
+  ...OmitProperties<RepositorySetup, "setupCommand" | "runCommand" | "testCommand" | "fixCommand">;
 }
 
 /** A package of a monorepo, or one of several applications in a file. */

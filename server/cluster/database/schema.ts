@@ -24,6 +24,7 @@ import { REGISTRY_TABLES } from "./tables/registries.ts";
 import { REGISTRY_TRIGGERS } from "./tables/registry-triggers.ts";
 import {
   BRANCH_PATTERN_COLUMN,
+  FIX_COMMAND_COLUMN,
   PROJECT_COLUMN,
   REPOSITORY_SETUP_COLUMNS,
   TRUST_COLUMNS,
@@ -66,7 +67,7 @@ export const MIGRATIONS: readonly string[] = [
     "\n",
   ),
   [TRUST_COLUMNS, STATUS_TABLES, LANDING_TABLES].join("\n"),
-  [IMPORT_TIME_COLUMN, PROJECT_COLUMN, UNNEEDED_FILTERS_COLUMN].join("\n"),
+  [IMPORT_TIME_COLUMN, PROJECT_COLUMN, UNNEEDED_FILTERS_COLUMN, FIX_COMMAND_COLUMN].join("\n"),
   // A step of its own, because gateways that write sessions without a `source` must reject the database.
   GITHUB_SESSIONS,
 ];

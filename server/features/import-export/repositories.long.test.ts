@@ -32,7 +32,7 @@ test("a session moves with its repository, and its next turn has the remote, the
   const [here, there] = [await started(), await started()];
   const location = await createRepository({ ".gitignore": "/node_modules/\n", "a.txt": "a\n", "test/node_modules/b.js": "b\n" });
   const setupCommand = "mkdir -p node_modules && echo done >> node_modules/setup";
-  const tests = { testCommand: "npm test", testPaths: ["checks/"], testTimeLimitMs: 5000 };
+  const tests = { testCommand: "npm test", testPaths: ["checks/"], testTimeLimitMs: 5000, fixCommand: "npm run format" };
   const { id: repositoryId } = await here.ada.call("POST", "repositories", { kind: "folder", location, setupCommand, ...tests });
   const { id } = await here.ada.call("POST", "sessions", { agentType: "shell", source: { repositoryId } });
   const state = await here.shell(

@@ -32,7 +32,7 @@ export interface BranchOperationsOptions extends BranchTipsOptions, UpdateWorksp
 }
 
 /** Choices for an update that only the gateway can make. */
-interface UpdateOverrides extends Pick<UpdateSituation, "message"> {
+interface UpdateOverrides extends Pick<UpdateSituation, "message" | "tree"> {
   /** The commit of the base to update from, which the store has. By default the newest one is fetched. */
   readonly base?: Tip | undefined;
 }
@@ -109,7 +109,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     request: NewBranchUpdate,
     call: SessionCall,
     isRestricted: UpdateSituation["isRestricted"],
-    { base, message }: UpdateOverrides,
+    { base, message, tree }: UpdateOverrides,
   ): Promise<BranchUpdateReceipt> {
     const { session, membership } = call;
     const isStart = (request.action ?? "start") === "start";
@@ -126,6 +126,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
       isRestricted,
       checkMerge: (tree, parents) => this.#options.outgoing.check(membership.tenantId, session, { tree, parents, ignoresWorkspace: true }),
       message,
+      tree,
       workspace,
       store,
       checkpoint,

@@ -31,6 +31,8 @@ export interface UpdateSituation {
   readonly author: Author;
   /** Replaces the usual message of a merge commit. */
   readonly message?: string | undefined;
+  /** Files of the new commit, which the store has. They replace the result of the merge, also if the branch lacks no commit. */
+  readonly tree?: string | undefined;
   readonly conventions: SessionConventions | null;
   /** See `RepositoryTrust.restrictedFiles`. */
   readonly isRestricted: ((path: string) => boolean) | null;
@@ -97,10 +99,16 @@ export class BranchUpdate {
 
   /** Returns null if the session lacks no commit of the branch. */
   async #wayTo(tip: Tip, side: Side, wanted: UpdateMethod, base: Tip | undefined): Promise<Way | null> {
-    const { store, checkpoint, record } = this.#situation;
+    const { store, checkpoint, record, tree } = this.#situation;
     const { head } = checkpoint;
     const common = await mergeBase(store.git, head, tip.commit);
     if (common === null) throw new GatewayError("INVALID_STATE", safeMessage(`The session has no commit in common with ${fullName(tip)}.`));
+    if (tree !== undefined)
+      return {
+        plan: { kind: "given", tree, others: common === tip.commit ? [] : [tip.commit] },
+        how: "merge",
+        command: `merge ${tip.commit}`,
+      };
     const lacking = side === "pushed" ? await lackingCommits(store, tip.commit, head) : null;
     if (common === tip.commit || lacking?.commits.length === 0) return null;
     if (lacking?.isRebased && !lacking.commits.some(({ isMerge }) => isMerge)) {
@@ -156,6 +164,7 @@ export class BranchUpdate {
   async #commit(plan: Plan, message: string): Promise<{ head: string; rewritten: string }> {
     const { store, checkpoint, author, conventions } = this.#situation;
     if (plan.kind === "forward") return { head: plan.onto, rewritten: "" };
+    if (plan.kind === "given") return { head: await this.#commitMerge(plan.tree, plan.others, message), rewritten: "" };
     if (plan.kind === "merge") return { head: await this.#commitMerge(plan.tree, [plan.onto], message), rewritten: "" };
     if (plan.onto !== checkpoint.head) await conventions?.runHook(["pre-rebase", plan.onto]);
     const committer = await store.git.text(["var", "GIT_COMMITTER_IDENT"], { environment: authorVariables(author) });

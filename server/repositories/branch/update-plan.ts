@@ -15,6 +15,7 @@ export type Committed = Checkpoint & { readonly head: string };
 export type Plan =
   | { readonly kind: "forward"; readonly tree: string; readonly onto: string }
   | { readonly kind: "merge"; readonly tree: string; readonly onto: string; readonly merged: MergedTree }
+  | { readonly kind: "given"; readonly tree: string; readonly others: readonly string[] }
   | { readonly kind: "replay"; readonly tree: string; readonly onto: string; readonly picks: readonly Copy[] };
 
 /** A commit, and the tree of its copy. */

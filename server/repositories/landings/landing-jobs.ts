@@ -9,10 +9,10 @@ import { lacksFiles } from "../../sessions/errors.ts";
 import { lastingFailure } from "../jobs/job-failure.ts";
 import { COMMAND_JOB, SHORT_JOB, TURN_JOB } from "../jobs/job-kinds.ts";
 import { announcer, runWhile } from "../jobs/job-parts.ts";
-import { onTestWorker } from "../test-runs/test-worker.ts";
+import { onTestWorker, withTestRuns } from "../test-runs/test-worker.ts";
 import type { LandingEvent } from "./landing-machine.ts";
 import type { LandingParts } from "./landing-parts.ts";
-import { ADMIT_JOB, ANNOUNCE_JOB, admitNext, STEP_JOB, type StepInput, TEST_JOB } from "./landing-store.ts";
+import { ADMIT_JOB, ANNOUNCE_JOB, admitNext, FIX_JOB, STEP_JOB, type StepInput, TEST_JOB } from "./landing-store.ts";
 import type { Landings } from "./landings.ts";
 import { SETTLE_MS } from "./pull-request-rules.ts";
 import { hasEnded, type StoredLanding } from "./stored-landing.ts";
@@ -29,7 +29,7 @@ const MAX_DELAY_MS = 300_000;
 /** A review is read from the gateway's own storage, so asking often is cheap. */
 const MAX_REVIEW_DELAY_MS = 10_000;
 
-export function stepJob(parts: LandingParts): JobDefinition<StepInput> {
+export function stepJobs(parts: LandingParts): JobDefinition<StepInput>[] {
   // An attempt can outlive the gateway that has asked for it. The next one has to see its result.
   const attempts = new SerialQueue();
   const run = parts.sessions.owners.define<StepInput, LandingEvent | null>(STEP_JOB, (session, key, signal) =>
@@ -40,7 +40,29 @@ export function stepJob(parts: LandingParts): JobDefinition<StepInput> {
     // The queue must not wait for a hook of a deleted session.
     return runWhile(parts, context, exists, (signal, deleted) => untilAborted(run(key, signal), deleted));
   };
-  return { ...TURN_JOB, type: STEP_JOB, ...stepHandlers(parts, work) };
+  // A stop ends the fix command, like a test run.
+  const fix: StepWork = (key, context) =>
+    runWhile(
+      parts,
+      context,
+      () => parts.store.isAt(key),
+      (signal) => run(key, signal),
+    );
+  return [
+    { ...TURN_JOB, type: STEP_JOB, ...stepHandlers(parts, work) },
+    { ...COMMAND_JOB, type: FIX_JOB, ...stepHandlers(parts, fix) },
+  ];
+}
+
+export function fixRuns(parts: LandingParts): LandingParts["runFix"] {
+  return onTestWorker(parts, `${FIX_JOB}.run`, async ({ tree, ...key }, signal) => {
+    const landing = await parts.store.read(key);
+    if (landing === null) return { status: "error", output: "" };
+    const { id, step, work, approval } = landing;
+    const settings = { ...approval.tests, command: approval.fixCommand ?? null };
+    const request = { ...key, checkpoint: work.checkpoint, settings, group: `${id}.${step}`, isFix: true, signal } as const;
+    return withTestRuns(parts, request, (run) => run(tree, tree));
+  });
 }
 
 export function testJob(parts: LandingParts): JobDefinition<StepInput> {

@@ -16,6 +16,7 @@ import {
   type Repair,
   type StoredLanding,
   settledOf,
+  type Unread,
   type Work,
 } from "./stored-landing.ts";
 
@@ -49,6 +50,7 @@ export type LandingEvent = Facts &
         /** With conflicts: whether the two sides explain the earlier repairs, so that the next one is compared with their result. */
         readonly isExplained?: boolean;
       }
+    | { readonly type: "fixed"; readonly work?: Work; readonly isCleared?: boolean; readonly unread?: Unread }
     | { readonly type: "review_running" }
     | { readonly type: "review_ended" }
     | { readonly type: "findings_read" }
@@ -79,7 +81,7 @@ export interface WaitLimit {
   readonly reason: HoldReason;
 }
 
-const WORKING: readonly Phase[] = ["await_review", "review", "prepare", "test", "repair", "push", "watch", "merge"];
+const WORKING: readonly Phase[] = ["await_review", "review", "prepare", "fix", "test", "repair", "push", "watch", "merge"];
 
 /** The phases in which an event has an effect. Those that are not listed apply in all of `WORKING`. */
 const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
@@ -90,6 +92,7 @@ const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
   review_ended: ["await_review"],
   reviewer_chosen: ["held"],
   review_passed: ["review"],
+  fixed: ["fix"],
   tests_passed: ["test"],
   needs_repair: ["review", "test", "watch"],
   repair_paused: ["repair"],
@@ -167,7 +170,11 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       landing.candidate = event.candidate;
       if (event.conflicts.length > 0) resolveConflicts(landing, event);
       else if (event.candidate.unread === undefined) clearWork(landing);
-      else proceed(landing);
+      else if (landing.approval.fixCommand === undefined) proceed(landing);
+      else enter(landing, "fix", `Running ${landing.approval.fixCommand}`);
+      break;
+    case "fixed":
+      endFix(landing, event);
       break;
     case "review_running":
       enter(landing, "await_review", "A review of the session is running.");
@@ -191,7 +198,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       proceed(landing);
       break;
     case "needs_repair":
-      beginRepair(landing, event.repair);
+      fixOrRepair(landing, event.repair);
       break;
     case "repair_paused":
       if (event.message !== undefined) landing.waiting = undefined;
@@ -270,6 +277,7 @@ function reject(landing: StoredLanding, { requester, comment, discardId }: Landi
 function resume(landing: StoredLanding, work: Work, decision: Note): void {
   Object.assign(landing, { work, settled: work, cleared: work.head, round: 0, earlierCost: costOf(landing.usage) });
   landing.testedTree = undefined;
+  landing.fixTried = undefined;
   landing.answer = undefined;
   landing.candidate = undefined;
   landing.findings = undefined;
@@ -349,7 +357,32 @@ function resolveConflicts(landing: StoredLanding, { conflicts, areCommitted, isE
   const cause = areCommitted ? "Conflict markers were committed" : `The work conflicted with ${landing.base}`;
   const named = abbreviatedPaths(conflicts.map((path) => JSON.stringify(path)));
   const prompt = areCommitted ? `Resolve the conflicts whose markers are still in ${named}. Keep the intent of both sides.` : "";
-  beginRepair(landing, { summary: `${cause} in ${abbreviatedPaths(conflicts)}.`, prompt });
+  (areCommitted ? beginRepair : fixOrRepair)(landing, { summary: `${cause} in ${abbreviatedPaths(conflicts)}.`, prompt });
+}
+
+/** The fix command gets one attempt for each commit of the base and each repair, so that it cannot loop. */
+function fixOrRepair(landing: StoredLanding, repair: Repair): void {
+  const { fixCommand } = landing.approval;
+  const attempt = `${candidateOf(landing).base.commit} ${landing.repairs}`;
+  if (fixCommand === undefined || landing.fixTried === attempt || repair.comments?.length) beginRepair(landing, repair);
+  else {
+    enter(landing, "fix", `Running ${fixCommand}`);
+    Object.assign(landing, { fixTried: attempt, postponed: repair });
+  }
+}
+
+function endFix(landing: StoredLanding, { work, isCleared, unread }: LandingEvent & { type: "fixed" }): void {
+  if (work !== undefined) {
+    landing.work = work;
+    if (isCleared) landing.cleared = work.head;
+    candidateOf(landing).unread = undefined;
+    restart(landing);
+  } else if (landing.postponed !== undefined) beginRepair(landing, landing.postponed);
+  else if (unread?.paths.length === 0) clearWork(landing);
+  else {
+    if (unread !== undefined) candidateOf(landing).unread = unread;
+    proceed(landing);
+  }
 }
 
 function beginRepair(landing: StoredLanding, repair: Repair): void {
@@ -434,8 +467,9 @@ function enter(landing: StoredLanding, wanted: Phase, text?: string): void {
     reason: undefined,
     waiting: undefined,
     repair: undefined,
+    postponed: undefined,
   });
-  landing.hasLane &&= needsLane(landing) && (phase === "prepare" || phase === "test" || phase === "merge");
+  landing.hasLane &&= needsLane(landing) && (phase === "prepare" || phase === "fix" || phase === "test" || phase === "merge");
   const place = landing.commit === undefined ? landing.base : `${landing.base}, as commit ${landing.commit.slice(0, 10)}`;
   const result = phase === "ready" ? "The pull request stays open." : `The work is in ${place}.`;
   if (phase === "held" || hasEnded(phase)) note(landing, { kind: phase === "held" ? "held" : "ended", text: message ?? result });

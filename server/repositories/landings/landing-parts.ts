@@ -1,13 +1,15 @@
 import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Requester } from "../../sessions/api/background/member-call.ts";
+import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import type { AutomationCosts } from "../jobs/automation-costs.ts";
 import type { JobParts } from "../jobs/job-parts.ts";
 import type { repositoriesModule } from "../repositories-module.ts";
 import type { Reviews } from "../reviews/reviews.ts";
 import type { TestRuns } from "../test-runs/test-runs-module.ts";
-import type { LandingStore } from "./landing-store.ts";
+import type { EndedRun } from "../test-runs/test-worker.ts";
+import type { LandingKey, LandingStore } from "./landing-store.ts";
 import type { StoredLanding } from "./stored-landing.ts";
 
 type DeliveryServices = ReturnType<typeof repositoriesModule>["delivery"];
@@ -17,6 +19,8 @@ export interface LandingParts extends JobParts, TestRuns, DeliveryServices {
   readonly store: LandingStore;
   readonly reviews: Reviews;
   readonly automationCosts: AutomationCosts;
+  /** Runs the fix command of a landing on a tree of its session's store, on a worker. */
+  readonly runFix: (request: SessionKey & Required<LandingKey> & { readonly tree: string }, signal: AbortSignal) => Promise<EndedRun>;
 }
 
 /** Whether a landing needs `credential:manage`. Pure. */

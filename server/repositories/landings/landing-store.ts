@@ -38,6 +38,8 @@ export interface Cause {
 export const STEP_JOB: JobType<StepInput> = "landing.step";
 /** Does the phase `test` on a worker. */
 export const TEST_JOB: JobType<StepInput> = "landing.test";
+/** Does the phase `fix` on the owner of the session. It counts among the jobs that run commands. */
+export const FIX_JOB: JobType<StepInput> = "landing.fix";
 /** Gives a free lane to the oldest landing that waits for it. */
 export const ADMIT_JOB: JobType<{ queue: string }> = "landing.admit";
 /** Appends `landing.updated`, and updates `landing` of the session. */
@@ -146,7 +148,7 @@ function valuesOf(landing: StoredLanding): SqlValue[] {
 function consequences(before: StoredLanding | null, after: StoredLanding, { actor, also }: Cause): Statement[] {
   const { id: landingId, sessionId, step, phase } = after;
   const [queue, landing, isNewStep] = [queueOf(after), statusOf(after), step !== before?.step];
-  const job = { type: phase === "test" ? TEST_JOB : STEP_JOB, dedupeKey: `${landingId}.${step}` };
+  const job = { type: phase === "test" ? TEST_JOB : phase === "fix" ? FIX_JOB : STEP_JOB, dedupeKey: `${landingId}.${step}` };
   const statements = [...(also?.(after, before) ?? []), ...(isNewStep ? entriesOf(before, after, actor) : [])];
   if (!isDeepStrictEqual(landing, before && statusOf(before))) {
     statements.push(...addJob({ type: ANNOUNCE_JOB, input: { sessionId, landing }, lane: `landings/${sessionId}` }));

@@ -116,11 +116,21 @@ export class LandingWorkspace {
     return work;
   }
 
-  /** Updates the session's branch. @param base replaces the newest commit of the base */
-  async update(call: SessionCall, request: NewBranchUpdate, base?: Tip): Promise<BranchUpdateReceipt> {
+  /**
+   * Updates the session's branch.
+   *
+   * @param base replaces the newest commit of the base
+   * @param own replaces the files and the message of the new commit
+   */
+  async update(
+    call: SessionCall,
+    request: NewBranchUpdate,
+    base?: Tip,
+    own?: { tree: string; message: string },
+  ): Promise<BranchUpdateReceipt> {
     const body = { action: "start", ...request, ...this.skipped } as const;
     const message = `${subjectWith(this.#target.options.commitMessage, "update")}\n`;
-    return (await this.#parts.branch.update({ sessionId: this.#session.record.id, body }, call, { base, message })).body;
+    return (await this.#parts.branch.update({ sessionId: this.#session.record.id, body }, call, { base, message, ...own })).body;
   }
 
   /** Returns the repository, and the remote of its folder if the base is there. */

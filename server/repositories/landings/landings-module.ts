@@ -5,7 +5,7 @@ import type { AutomationCosts } from "../jobs/automation-costs.ts";
 import type { repositoriesModule } from "../repositories-module.ts";
 import type { Reviews } from "../reviews/reviews.ts";
 import type { TestRuns } from "../test-runs/test-runs-module.ts";
-import { admitJob, announceJob, stepJob, testJob } from "./landing-jobs.ts";
+import { admitJob, announceJob, fixRuns, stepJobs, testJob } from "./landing-jobs.ts";
 import type { LandingParts } from "./landing-parts.ts";
 import { LandingStore } from "./landing-store.ts";
 import { Landings } from "./landings.ts";
@@ -34,13 +34,15 @@ export function landingsModule(context: ModuleContext, { sessions, people, repos
     reviews: reviews.service,
     automationCosts,
     runner: testRuns.runner,
+    runFix: (request, signal) => runFix(request, signal),
   };
+  const runFix = fixRuns(parts);
   const [service, sessionTests] = [new Landings(parts), new SessionTests(parts)];
   return {
     service,
     parts,
     operations: { landings: new LandingsOperations(store, service), sessionTests },
-    jobs: [stepJob(parts), testJob(parts), admitJob(parts), announceJob(parts, service), sessionTests.job()],
+    jobs: [...stepJobs(parts), testJob(parts), admitJob(parts), announceJob(parts, service), sessionTests.job()],
     // A removal has nothing to write, because a landing checks its approver before it acts.
     holdingsOf: async (tenantId, userId) =>
       (await store.approvedBy(tenantId, userId)).map(({ id, sessionId }) => ({ kind: "landing", id, sessionId, outcome: "stopped" })),

@@ -252,13 +252,14 @@ export class Landings {
     if (tests.command === null && (way !== "pull_request" || options.allowNoChecks)) {
       throw new GatewayError("INVALID_STATE", "The repository has no test command, so nothing would test the merge. Set one first.");
     }
+    const fixCommand = (await repositories.read(tenantId, terms.repositoryId))?.fixCommand ?? undefined;
     await session.scope.admit(call);
     // The commit must not store its response under the idempotency key of this request.
     const own = await memberCall(this.#parts, session, requester, terms.id);
     const workspace = new LandingWorkspace(this.#parts, session, terms);
     // A landing waits for a server that is down, but not for a branch that does not exist.
     const base = await workspace.fetchBase().catch(orElse(null, "INTEGRATION_UNAVAILABLE"));
-    return { ...(await commit(workspace, own)), requester, tests, base: base?.commit };
+    return { ...(await commit(workspace, own)), requester, tests, fixCommand, base: base?.commit };
   }
 }
 

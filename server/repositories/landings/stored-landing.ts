@@ -29,6 +29,7 @@ const STATES = {
   queue: "queued",
   await_review: "reviewing",
   prepare: "testing",
+  fix: "testing",
   test: "testing",
   repair: "repairing",
   review: "reviewing",
@@ -56,6 +57,7 @@ export interface Work {
 export interface Approval extends Work {
   readonly requester: Requester;
   readonly tests: TestSettings;
+  readonly fixCommand?: string | undefined;
   /** The commit that the base had then; undefined if its server was down. */
   readonly base: string | undefined;
 }
@@ -78,6 +80,8 @@ export interface Candidate {
   readonly approvedTree?: string;
   /** The changes since `cleared` that the two sides do not explain. */
   unread?: Unread | undefined;
+  /** Whether a fix command, which the repository lacks, could probably resolve its conflicts or write its new code. */
+  readonly isFixable?: boolean;
 }
 
 /** A task for the session's agent. */
@@ -139,6 +143,10 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   discardId?: string | undefined;
   /** The agent's last message in its latest repair. */
   answer?: string | undefined;
+  /** The repair that begins unless the fix command changes something. */
+  postponed?: Repair | undefined;
+  /** The commit of the base and the number of repairs with which the fix command was last tried instead of a repair. */
+  fixTried?: string | undefined;
   pushed?: PushedCommit | undefined;
   pullRequestUrl?: string;
   /** Checks that were sent to the agent since the approval. They must pass, so that it cannot make them disappear. */
@@ -211,6 +219,7 @@ export function presentLanding(landing: StoredLanding): Landing {
     ...(phase === "landed" && candidate?.approvedTree && { repaired: { from: candidate.approvedTree, to: candidate.tree } }),
     ...(unread && { unread: { from: unread.from, to: unread.to, tree: landing.work.files } }),
     ...(landing.findings?.length && { findings: [...landing.findings] }),
+    ...(phase === "held" && candidate?.isFixable && { lacksFixCommand: true }),
     approvedCheckpoint: approval.checkpoint,
     approvedBy: approval.requester.userId,
     steps: [...landing.steps],

@@ -30,6 +30,7 @@ const NO_CONSENT = {
   setupCommand: null,
   runCommand: null,
   testCommand: null,
+  fixCommand: null,
   copyFiles: null,
   ownLogin: null,
 } as const satisfies Partial<RepositorySettings>;

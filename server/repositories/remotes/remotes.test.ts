@@ -39,6 +39,7 @@ const repository = (id: string): RepositoryFields => ({
     branchPattern: null,
     workerLabels: null,
     unneededFilters: null,
+    fixCommand: null,
     reviewedSetups: null,
     isTrusted: true,
     acceptedVersions: null,

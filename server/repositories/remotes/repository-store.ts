@@ -25,6 +25,7 @@ export interface RepositorySettings {
   readonly setupCommand: string | null;
   readonly copyFiles: readonly string[] | null;
   readonly runCommand: string | null;
+  readonly fixCommand: string | null;
   readonly branchPattern: string | null;
   readonly testCommand: string | null;
   /** Null for the default patterns; never empty. */
@@ -65,6 +66,7 @@ const SETTINGS: Columns<RepositorySettings> = {
   setupCommand: "setup_command",
   copyFiles: json("copy_files"),
   runCommand: "run_command",
+  fixCommand: "fix_command",
   branchPattern: "branch_pattern",
   testCommand: "test_command",
   testPaths: json("test_paths"),
@@ -222,6 +224,7 @@ function auditedState(repository: RepositoryFields) {
     ...(repository.autoReview && { autoReview: repository.autoReview }),
     ...(repository.workerLabels && { workerLabels: repository.workerLabels }),
     ...(repository.unneededFilters && { unneededFilters: repository.unneededFilters }),
+    ...(repository.fixCommand !== null && { fixCommand: repository.fixCommand }),
     ...(repository.branchPattern !== null && { branchPattern: repository.branchPattern }),
   };
 }

@@ -36,7 +36,7 @@ export async function prepareSetup(clone: string, folder: string | null, saved: 
   const committed = await readFiles(clone, SETUP_FILES);
   const files = await withLocalFiles(committed, folder);
   const file = await parseSetup(files);
-  const commands = [saved?.setupCommand, saved?.runCommand, saved?.testCommand].join();
+  const commands = [saved?.setupCommand, saved?.runCommand, saved?.testCommand, saved?.fixCommand].join();
   const hasScripts = TOOL_FILES.some((path) => files.has(path)) || /conductor|paseo/i.test(commands);
   if (hasScripts) await writeWorkspaceFile(clone, `${STAND_IN}/.keep`, "").catch(nullIfOutside);
   // If the commit has none of the files, they are those of the folder.

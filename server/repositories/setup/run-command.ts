@@ -17,7 +17,7 @@ export interface CommandPlace extends Pick<SandboxOptions, "entry" | "workspace"
 }
 
 export interface RepositoryCommand {
-  readonly name: "set-up" | "test";
+  readonly name: "set-up" | "test" | "fix";
   readonly command: string;
   readonly timeLimitMs: number;
   /** Receives the output, without secrets. */

@@ -6,7 +6,7 @@ import { isLocalFile, proposeSetup } from "./setup-proposal.ts";
 
 const NEW: SavedSetup = {
   ...{ kind: "folder", reviewedSetups: null, setupCommand: null, copyFiles: null },
-  ...{ runCommand: null, branchPattern: null, testCommand: null, testPaths: null, testTimeLimitMs: null },
+  ...{ runCommand: null, fixCommand: null, branchPattern: null, testCommand: null, testPaths: null, testTimeLimitMs: null },
 };
 
 function parse(files: Record<string, string | Buffer | object | null>) {

@@ -20,8 +20,17 @@ export const TOOL_FILES: readonly string[] = [...CONDUCTOR_FILES, "conductor.jso
 /** The files with a set-up, in the order of precedence. */
 export const SETUP_FILES: readonly string[] = [OWN_FILE, ...TOOL_FILES, INCLUDE_FILE];
 
-const COMMANDS = ["setupCommand", "runCommand", "testCommand"] as const;
-const FIELDS = ["setupCommand", "copyFiles", "runCommand", "testCommand", "testPaths", "testTimeLimitMs", "branchPattern"] as const;
+const COMMANDS = ["setupCommand", "runCommand", "testCommand", "fixCommand"] as const;
+const FIELDS = [
+  "setupCommand",
+  "copyFiles",
+  "runCommand",
+  "testCommand",
+  "testPaths",
+  "testTimeLimitMs",
+  "fixCommand",
+  "branchPattern",
+] as const;
 /** Maximum number of unused fields that are named. */
 const MAX_NAMED = 20;
 

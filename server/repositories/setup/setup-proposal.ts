@@ -36,11 +36,11 @@ export function proposeSetup({ file, detected, localFiles }: Findings, saved: Sa
   const suggested = valid({ ...detected.commands, copyFiles });
   const given = file === null || file.problem !== undefined ? setupOf(saved) : accepted(file, saved);
   const settings = isOwn ? given : setupOf(file === null ? { ...given, ...suggested } : { ...suggested, ...given });
-  // The file's own set-up command prepares all packages.
-  const fixed = setupOf({ setupCommand: file?.settings.setupCommand });
+  // The file's own set-up and fix commands apply to all packages.
+  const fixed = setupOf({ setupCommand: file?.settings.setupCommand, fixCommand: file?.settings.fixCommand });
   const packages = detected.packages.map(({ path, commands }) => ({
     name: path,
-    settings: setupOf({ ...settings, runCommand: null, testCommand: null, ...valid(commands), ...fixed }),
+    settings: setupOf({ ...settings, runCommand: null, testCommand: null, fixCommand: null, ...valid(commands), ...fixed }),
   }));
   const scripts = (file?.choices ?? []).map(({ name, settings: own }) => ({ name, settings: setupOf({ ...settings, ...own }) }));
   const left = settings.copyFiles === suggested.copyFiles && !isOwn ? localFiles.filter((path) => !wanted.includes(path)) : [];

@@ -16,6 +16,7 @@ import { existingMirror, sessionBase } from "../../sessions/git/session-base.ts"
 import { SetupOutput } from "../setup/setup-output.ts";
 import { readText } from "./checkpoint-diff.ts";
 import { combine } from "./combine.ts";
+import { runFix } from "./fix-run.ts";
 import { DISK_FULL, unlessDiskFull } from "./run-trouble.ts";
 import { type RunServices, RunWorkspace } from "./run-workspace.ts";
 import { scriptsOf } from "./runner-settings.ts";
@@ -52,7 +53,7 @@ export class RunGroup {
     const { store, checkpoint, storeCommits, notes } = await this.#queue.run("store", () => this.#combine(request));
     const alone = await commandForAdded(store, checkpoint, request);
     const command = alone ?? request.command;
-    const reused = await this.#takeIdle(checkpoint, request);
+    const reused = request.isFix ? null : await this.#takeIdle(checkpoint, request);
     // Without a sandbox, a set-up can replace what an earlier one has installed outside of its workspace.
     await this.#trim(isIsolated ? MAX_IDLE : 0);
     const workspace = reused?.workspace ?? new RunWorkspace(this.#services, scratchSessionId(this.#name), request, store, checkpoint);
@@ -62,6 +63,7 @@ export class RunGroup {
       const limited = AbortSignal.any([signal, AbortSignal.timeout(LIMITS.cloneTimeout)]);
       if (reused === null) await storeCommits();
       await (reused === null ? workspace.checkOut(limited) : workspace.reset(checkpoint, reused.changes, limited));
+      if (request.isFix) return await runFix(workspace, store, checkpoint.tree, request, () => runTests(workspace, request));
       const ran = (reused === null ? await setUp(workspace, request, disk) : null) ?? (await runTests(workspace, { ...request, command }));
       const message = [ran.message ?? [], notes, workspace.notes].flat().join(" ");
       const result = await unlessDiskFull(disk, { ...ran, ...(alone !== null && { isAlone: true }), ...(message !== "" && { message }) });
@@ -180,11 +182,12 @@ async function setUp(
   return result.status === "passed" ? null : result;
 }
 
-async function runTests(workspace: RunWorkspace, { command, timeLimitMs, signal }: TestRunRequest): Promise<TestRunResult> {
+async function runTests(workspace: RunWorkspace, { command, timeLimitMs, signal, isFix }: TestRunRequest): Promise<TestRunResult> {
+  const name = isFix ? "fix" : "test";
   signal.throwIfAborted();
   const [output, startedAt] = [new SetupOutput(), performance.now()];
   const { exitCode, isLate, ...explained } = await workspace.run({
-    name: "test",
+    name,
     command,
     timeLimitMs: timeLimitMs ?? DEFAULT_TIME_LIMIT_MS,
     output,
@@ -198,7 +201,7 @@ async function runTests(workspace: RunWorkspace, { command, timeLimitMs, signal 
     exitCode,
     status: "error",
     cause: "not_run",
-    message: "A program of the test command is missing or cannot run. A set-up command can install it.",
+    message: `A program of the ${name} command is missing or cannot run. A set-up command can install it.`,
   };
 }
 

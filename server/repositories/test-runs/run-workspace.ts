@@ -15,14 +15,17 @@ import { setIndexEntries } from "../../sessions/changes/trees.ts";
 import type { Checkpoint } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { copyObjects } from "../../sessions/git/copy-objects.ts";
-import { joinRecords, splitRecords } from "../../sessions/git/git.ts";
+import { GitError, joinRecords, splitRecords } from "../../sessions/git/git.ts";
+import type { GitPlace } from "../../sessions/git/git-sandboxes.ts";
 import { pointersAmong } from "../../sessions/git/lfs-content.ts";
 import { restoreCheckpoint } from "../../sessions/git/restore-checkpoint.ts";
+import { takeCheckpoint } from "../../sessions/git/take-checkpoint.ts";
 import { openWorkTree } from "../../sessions/git/work-tree.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { SessionRepositories } from "../../sessions/session-repositories.ts";
 import type { WorkspaceFiller } from "../clones/workspace-filler.ts";
+import { abbreviatedPaths } from "../git-commands.ts";
 import { isNpmInput, isPlainInstallation } from "../setup/npm-installation.ts";
 import { type CommandExit, type RepositoryCommand, runCommand } from "../setup/run-command.ts";
 import { SavedSetup, type SetupPlace } from "../setup/saved-setup.ts";
@@ -157,6 +160,16 @@ export class RunWorkspace {
   /** Runs a command with what a terminal of the session receives, which includes no credentials. */
   async run(command: RepositoryCommand): Promise<CommandExit> {
     return (await this.#withPlace(command, (place) => runCommand(place, command))) ?? { exitCode: null, message: AWAITS_CONSENT };
+  }
+
+  /** Adds the present files to the store, without ignored ones, and returns their tree. */
+  async readTree(signal: AbortSignal): Promise<string> {
+    const request = { store: this.#store, previous: this.#checkpoint, earlier: undefined, onRead: () => undefined, signal };
+    const read = (place: GitPlace) => takeCheckpoint({ ...request, place });
+    const { tree, skipped } = (await this.#services.git.sandboxes.use(this.#tenantId, this.#session, {}, read)).checkpoint;
+    const large = skipped.filter(({ reason }) => reason === "size").map(({ path }) => path);
+    if (large.length > 0) throw new GitError(`Very large or unreadable files cannot be committed: ${abbreviatedPaths(large)}.`);
+    return tree;
   }
 
   /** Returns null if the code awaits consent. */

@@ -32,6 +32,8 @@ export interface TestRunRequest {
   readonly testPaths: readonly string[] | null;
   readonly setupCommand: string | null;
   readonly command: string;
+  /** Set if `command` is the fix command. The result then has the files that it has written. */
+  readonly isFix?: true;
   /** Limit of the test command; null for the default. The set-up command has its own. */
   readonly timeLimitMs: number | null;
   readonly signal: AbortSignal;
@@ -50,4 +52,6 @@ export interface TestRunResult {
   /** Output of the test command, or of the set-up command if that has failed. Of a long one, the start and the end. */
   readonly output: string;
   readonly outputTruncated?: true;
+  /** The tree after a fix command that has succeeded, and a pack with its new objects in Base64. */
+  readonly written?: { readonly tree: string; readonly pack: string };
 }

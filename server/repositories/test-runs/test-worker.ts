@@ -37,7 +37,7 @@ export function onTestWorker<Request extends SessionKey, Result>(
 /** The result of a run that was not interrupted. */
 export type EndedRun = TestRunResult & { readonly status: Exclude<TestRunResult["status"], "cancelled"> };
 
-type RunFiles = Pick<TestRunRequest, "code" | "tests" | "added" | "prefersAlone">;
+type RunFiles = Pick<TestRunRequest, "code" | "tests" | "added" | "prefersAlone" | "isFix">;
 
 /** Returns a function that runs the test command of some settings. It throws OWNER_UNAVAILABLE if the run has to be repeated. */
 export function testRunsOf(
@@ -53,7 +53,7 @@ export function testRunsOf(
   };
 }
 
-interface SessionRuns extends SessionKey, Pick<TestRunRequest, "group" | "signal"> {
+interface SessionRuns extends SessionKey, Pick<TestRunRequest, "group" | "signal" | "isFix"> {
   readonly checkpoint: string;
   readonly settings: TestSettings;
 }
@@ -64,11 +64,13 @@ type RunTests = (code?: string, tests?: string) => Promise<EndedRun>;
 /** Calls a function that tests the work of one session. Its runs share their set-up, which is removed afterwards. */
 export async function withTestRuns<Result>(
   parts: JobParts & TestRuns,
-  { tenantId, sessionId, checkpoint, settings, group, signal }: SessionRuns,
+  { tenantId, sessionId, checkpoint, settings, group, signal, isFix }: SessionRuns,
   use: (run: RunTests) => Promise<Result>,
 ): Promise<Result> {
   const [runner, { record: session }] = await Promise.all([parts.runner(), parts.sessions.records.find(tenantId, sessionId)]);
   const side = (tree: string | undefined) => ({ sessionId, checkpoint, ...omitUndefined({ tree }) });
   const run = testRunsOf(runner, settings, { tenantId, group, session, signal });
-  return use((code, tests) => run({ code: side(code), tests: side(tests) })).finally(() => void runner.release(group));
+  return use((code, tests) => run({ code: side(code), tests: side(tests), ...(isFix && { isFix }) })).finally(
+    () => void runner.release(group),
+  );
 }

@@ -101,7 +101,9 @@ export class RepositoryTrust {
     const needsReview = isRestricted(standing) || (await withheldPatterns(workspace)) !== null;
     const review = needsReview ? await this.#review(starting, standing).catch(failStart) : NO_REVIEW;
     if (review.hasChanged) await starting.filesPlaced("");
-    const commands = awaitsConsent ? [repository?.setupCommand ?? [], repository?.testCommand ?? []].flat() : [];
+    const commands = awaitsConsent
+      ? [repository?.setupCommand, repository?.testCommand, repository?.fixCommand].flatMap((one) => one ?? [])
+      : [];
     const leftOut = { ...standing, ...review, sessionId: session.id, commands, code, ofGit: await withheldOfGit(standing.remote) };
     return { awaitsConsent, notices: noticesOf(leftOut), instructions: instructionsOf(leftOut) };
   }

@@ -28,7 +28,14 @@ export async function markGenerated(git: Git, base: string | null, files: readon
   return files.map((file) => (isGenerated(file, attributes?.get(file.path) ?? {}) ? { ...file, generated: true } : file));
 }
 
-function isGenerated({ path, binary }: ChangedFile, attributes: Attributes): boolean {
+/** Returns those of some paths that are lock files or generated files, by their names or by the attributes of a tree. */
+export async function generatedPaths(git: Git, base: string, paths: readonly string[]): Promise<Set<string>> {
+  const attributes = await attributesOf(git, base, paths);
+  // That a diff is hidden does not declare a file as generated.
+  return new Set(paths.filter((path) => isGenerated({ path, binary: true }, attributes.get(path) ?? {})));
+}
+
+function isGenerated({ path, binary }: Pick<ChangedFile, "path" | "binary">, attributes: Attributes): boolean {
   const name = path.slice(path.lastIndexOf("/") + 1);
   if (name === RULES) return false;
   const stated = attributes["linguist-generated"] ?? attributes["gitlab-generated"];

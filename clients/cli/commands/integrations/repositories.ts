@@ -31,6 +31,7 @@ const SETTINGS = {
   test: { value: "COMMAND", about: "command that runs the tests, for example npm test" },
   "test-path": { value: "PATTERN", about: "test files; repeat it for several (default: common layouts)", multiple: true },
   "test-time-limit": { value: "SECONDS", about: "time after which a test run is stopped (default: 600)" },
+  fix: { value: "COMMAND", about: "command that updates lock files and formats code in a landing, for example npm install" },
   "branch-pattern": { value: "PATTERN", about: "names of new sessions' branches, with {user}, {slug} and {id}" },
   "worker-labels": { value: "LABELS", about: "comma-separated labels that a worker of a cluster needs for its sessions" },
   "unneeded-filter": { value: "NAME", about: "filter of git without which files may be committed; repeat it for several", multiple: true },
@@ -79,7 +80,7 @@ export const COMMANDS = [
       ...SETTINGS,
     },
     async run({ args: [given], options, rest }) {
-      const { kind = kindOf(given), name, credential, setup, copy, run, test, untrusted } = options;
+      const { kind = kindOf(given), name, credential, setup, copy, run, test, fix, untrusted } = options;
       const { "test-path": testPaths, "test-time-limit": limit, "branch-pattern": branchPattern, "worker-labels": labels } = options;
       const creation = rest.repositories.create({
         body: {
@@ -91,6 +92,7 @@ export const COMMANDS = [
           ...(copy.length > 0 && { copyFiles: copy }),
           ...(run !== undefined && { runCommand: run }),
           ...(test !== undefined && { testCommand: test }),
+          ...(fix !== undefined && { fixCommand: fix }),
           ...(testPaths.length > 0 && { testPaths }),
           ...(limit !== undefined && { testTimeLimitMs: timeLimitOf(limit) }),
           ...(branchPattern !== undefined && { branchPattern }),
@@ -136,6 +138,7 @@ export const COMMANDS = [
         copy,
         run,
         test,
+        fix,
         "test-path": testPaths,
         "test-time-limit": limit,
         "branch-pattern": branchPattern,
@@ -157,6 +160,7 @@ export const COMMANDS = [
         ...(copy.length > 0 && { copyFiles: patterns }),
         ...(run !== undefined && { runCommand: run || null }),
         ...(test !== undefined && { testCommand: test || null }),
+        ...(fix !== undefined && { fixCommand: fix || null }),
         ...(testPaths.length > 0 && { testPaths: testPaths.filter((pattern) => pattern !== "") }),
         ...(limit !== undefined && { testTimeLimitMs: limit === "" ? null : timeLimitOf(limit) }),
         ...(branchPattern !== undefined && { branchPattern: branchPattern || null }),
@@ -251,6 +255,7 @@ function details(repository: Repository): Result {
     Tests: repository.testCommand,
     "Test files": repository.testPaths?.join(", "),
     "Time limit": repository.testTimeLimitMs && `${repository.testTimeLimitMs / 1000} s`,
+    Fix: repository.fixCommand,
     Reviews: repository.autoReview && autoReviewText(repository.autoReview),
     "New branches": repository.branchPattern,
     "No filter": repository.unneededFilters?.join(", "),

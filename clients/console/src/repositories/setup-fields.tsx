@@ -17,6 +17,10 @@ export function SetupFields({ settings, isFolder }: { settings: RepositorySetup;
       {isFolder && field("copyFiles", "Ignored files, one pattern per line, as in .gitignore. Agents can read them.")}
       {field("runCommand", "Starts the application for a preview.")}
       {field("testCommand", "The gateway runs this command to test landings, the findings of reviews, and the attempts of comparisons.")}
+      {field(
+        "fixCommand",
+        "Updates lock files, formats code and runs generators. A landing tries it before it asks the agent for a repair.",
+      )}
       <Field
         label={SETUP_LABELS.branchPattern}
         hint="For new sessions, with {user}, {slug} and {id}."
@@ -51,7 +55,7 @@ export function setupInForm(form: FormData): RepositorySetup {
     String(form.get(name) ?? "")
       .replaceAll("\r\n", "\n")
       .trim();
-  const texts = ["setupCommand", "runCommand", "testCommand", "branchPattern"].filter(text).map((name) => [name, text(name)]);
+  const texts = ["setupCommand", "runCommand", "testCommand", "fixCommand", "branchPattern"].filter(text).map((name) => [name, text(name)]);
   return {
     ...Object.fromEntries(texts),
     copyFiles: nonEmptyLines(text("copyFiles")),

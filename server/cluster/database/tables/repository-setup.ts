@@ -31,3 +31,8 @@ export const PROJECT_COLUMN = inByteOrder(`
 export const UNNEEDED_FILTERS_COLUMN = inByteOrder(`
   ALTER TABLE registry_repositories ADD unneeded_filters text;
   ${tenantView("repositories")}`);
+
+/** Column for the command that updates lock files, formats code and runs generators. */
+export const FIX_COMMAND_COLUMN = inByteOrder(`
+  ALTER TABLE registry_repositories ADD fix_command text;
+  ${tenantView("repositories")}`);

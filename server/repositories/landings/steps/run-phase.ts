@@ -12,6 +12,8 @@ import type { LandingParts } from "../landing-parts.ts";
 import { LandingWorkspace } from "../landing-workspace.ts";
 import type { Phase } from "../stored-landing.ts";
 import { afterReviews, awaitReview } from "./findings.ts";
+import { fix } from "./fix.ts";
+import { isFixable } from "./fix-input.ts";
 import { mergeDirectly } from "./merge.ts";
 import { mergePullRequest } from "./merge-pull-request.ts";
 import { prepare } from "./prepare.ts";
@@ -23,6 +25,7 @@ import { expectUnchanged, Hold, type Step } from "./step.ts";
 const PHASES: Partial<Record<Phase, (step: Step) => Promise<LandingEvent | null>>> = {
   await_review: awaitReview,
   prepare: afterReviews(prepare),
+  fix,
   repair,
   review,
   push,
@@ -52,6 +55,7 @@ export async function runPhase(
     const workspace = new LandingWorkspace(parts, session, landing);
     const step = { parts, key, landing, session, workspace, call, signal };
     const event = await reportingGitErrors(() => run(step));
+    if (event?.type === "prepared") return await withFixHint(step, event);
     if (event?.type !== "merged") return event;
     if (landing.way !== "pull_request") return { ...event, message: event.message ?? openPullRequestWarning(session.record) };
     return { ...event, message: [event.message, await deleteMergedBranch(step)].filter(Boolean).join(" ") || undefined };
@@ -62,6 +66,13 @@ export async function runPhase(
   } finally {
     session.runningRequests--;
   }
+}
+
+/** Marks a candidate whose repair a fix command could spare. */
+async function withFixHint({ landing, workspace }: Step, event: LandingEvent & { type: "prepared" }): Promise<LandingEvent> {
+  const { candidate, conflicts } = event;
+  if (landing.approval.fixCommand !== undefined || (conflicts.length === 0 && candidate.unread === undefined)) return event;
+  return { ...event, candidate: { ...candidate, isFixable: await isFixable(await workspace.store(), candidate, conflicts) } };
 }
 
 /** Returns a warning if the branch stays. Never rejects, because the work has landed. */

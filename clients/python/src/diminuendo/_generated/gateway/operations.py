@@ -3432,6 +3432,7 @@ class RepositoriesOperations:
         setup_command: Optional[SetupCommand] = None,
         copy_files: Optional[CopyFiles] = None,
         run_command: Optional[SetupCommand] = None,
+        fix_command: Optional[SetupCommand] = None,
         branch_pattern: Optional[BranchPattern] = None,
         test_command: Optional[SetupCommand] = None,
         test_paths: Optional[TestPaths] = None,
@@ -3462,6 +3463,8 @@ class RepositoriesOperations:
         - setup_command: Command that runs in each new clone before its first turn, such as `npm ci`.
         - copy_files: Ignored files of a folder that each new clone gets, such as `.env`.
         - run_command: Command that starts the application for a preview, such as `npm run dev`.
+        - fix_command: Command that updates lock files, formats code and runs generators, such as `npm install && npm run format`. A landing runs it on a fresh
+          copy before a repair and after one, with the time limit of a test run, and commits the files that it writes.
         - branch_pattern: Name of the branch of each new session. By default `diminuendo/{slug}-{id}`.
         - test_command: Command that runs the tests and exits with 0 if they pass, such as `npm test`.
         - test_paths: Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as `tests/` and `*.test.*`.
@@ -3491,6 +3494,7 @@ class RepositoriesOperations:
                     "setupCommand": setup_command,
                     "copyFiles": copy_files,
                     "runCommand": run_command,
+                    "fixCommand": fix_command,
                     "branchPattern": branch_pattern,
                     "testCommand": test_command,
                     "testPaths": test_paths,
@@ -3538,6 +3542,7 @@ class RepositoriesOperations:
         run_command: Union[Optional[SetupCommand], Unset] = UNSET,
         branch_pattern: Union[Optional[BranchPattern], Unset] = UNSET,
         test_command: Union[Optional[SetupCommand], Unset] = UNSET,
+        fix_command: Union[Optional[SetupCommand], Unset] = UNSET,
         test_paths: Optional[TestPaths] = None,
         test_time_limit_ms: Union[Optional[TestTimeLimit], Unset] = UNSET,
         auto_review: Union[Optional[AutoReview], Unset] = UNSET,
@@ -3582,6 +3587,7 @@ class RepositoriesOperations:
         - run_command: New command that starts the application.
         - branch_pattern: New pattern for the branches of new sessions.
         - test_command: New command that runs the tests.
+        - fix_command: New command that updates lock files, formats code and runs generators. An open landing gets it with its next approval.
         - test_paths: New patterns of test files. An empty list restores the default.
         - test_time_limit_ms: New time limit of a test run, in milliseconds.
         - auto_review: New settings for automatic reviews, with all fields.
@@ -3625,6 +3631,7 @@ class RepositoriesOperations:
                     "runCommand": run_command,
                     "branchPattern": branch_pattern,
                     "testCommand": test_command,
+                    "fixCommand": fix_command,
                     "testTimeLimitMs": test_time_limit_ms,
                     "autoReview": auto_review,
                 },

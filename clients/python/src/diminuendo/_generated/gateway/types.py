@@ -639,7 +639,7 @@ LandingState: TypeAlias = Literal[
 ]
 """State of a landing. The last three are final.
 - `queued`: it waits for older landings of the same repository and base.
-- `testing`: the gateway merges the work with the base, and tests the result.
+- `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
 - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
 - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
 - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
@@ -7616,12 +7616,12 @@ class LandingStep(TypedDict):
 
     at: Instant
     """Time of the step."""
-    kind: Literal["approved", "rejected", "passed", "failed", "flaky", "repair", "review", "pushed", "rerun", "held", "ended"]
-    """Kind of the step. `flaky` is a failure that did not repeat."""
+    kind: Literal["approved", "rejected", "passed", "failed", "flaky", "fixed", "repair", "review", "pushed", "rerun", "held", "ended"]
+    """Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command."""
     text: ErrorMessage
     """Description for people."""
     output: NotRequired[str]
-    """Excerpt of the output of a failed test run. Lists of landings omit it."""
+    """Excerpt of the output of a failed test run or fix command. Lists of landings omit it."""
 
 
 class Landing(TypedDict):
@@ -7658,6 +7658,8 @@ class Landing(TypedDict):
     """The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair."""
     reviewer: NotRequired[AgentType]
     """Agent that reads the new code of its repairs. Absent if a person has to."""
+    lacksFixCommand: NotRequired[bool]
+    """True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none."""
     pullRequestUrl: NotRequired[str]
     """Page of its pull request."""
     repairs: Count
@@ -8635,6 +8637,10 @@ class NewRepository(TypedDict):
     """Ignored files of a folder that each new clone gets, such as `.env`."""
     runCommand: NotRequired[SetupCommand]
     """Command that starts the application for a preview, such as `npm run dev`."""
+    fixCommand: NotRequired[SetupCommand]
+    """Command that updates lock files, formats code and runs generators, such as `npm install && npm run format`. A landing runs it on a fresh
+    copy before a repair and after one, with the time limit of a test run, and commits the files that it writes.
+    """
     branchPattern: NotRequired[BranchPattern]
     """Name of the branch of each new session. By default `diminuendo/{slug}-{id}`."""
     testCommand: NotRequired[SetupCommand]
@@ -9754,6 +9760,10 @@ class Repository(TypedDict):
     """Ignored files of a folder that each new clone gets, such as `.env`."""
     runCommand: NotRequired[SetupCommand]
     """Command that starts the application for a preview, such as `npm run dev`."""
+    fixCommand: NotRequired[SetupCommand]
+    """Command that updates lock files, formats code and runs generators, such as `npm install && npm run format`. A landing runs it on a fresh
+    copy before a repair and after one, with the time limit of a test run, and commits the files that it writes.
+    """
     branchPattern: NotRequired[BranchPattern]
     """Name of the branch of each new session. By default `diminuendo/{slug}-{id}`."""
     testCommand: NotRequired[SetupCommand]
@@ -9852,6 +9862,8 @@ class RepositoryPatch(TypedDict):
     """New pattern for the branches of new sessions."""
     testCommand: NotRequired[Optional[SetupCommand]]
     """New command that runs the tests."""
+    fixCommand: NotRequired[Optional[SetupCommand]]
+    """New command that updates lock files, formats code and runs generators. An open landing gets it with its next approval."""
     testPaths: NotRequired[TestPaths]
     """New patterns of test files. An empty list restores the default."""
     testTimeLimitMs: NotRequired[Optional[TestTimeLimit]]
@@ -9893,6 +9905,10 @@ class RepositorySetup(TypedDict):
     """Ignored files of a folder that each new clone gets, such as `.env`."""
     runCommand: NotRequired[SetupCommand]
     """Command that starts the application for a preview, such as `npm run dev`."""
+    fixCommand: NotRequired[SetupCommand]
+    """Command that updates lock files, formats code and runs generators, such as `npm install && npm run format`. A landing runs it on a fresh
+    copy before a repair and after one, with the time limit of a test run, and commits the files that it writes.
+    """
     branchPattern: NotRequired[BranchPattern]
     """Name of the branch of each new session. By default `diminuendo/{slug}-{id}`."""
     testCommand: NotRequired[SetupCommand]

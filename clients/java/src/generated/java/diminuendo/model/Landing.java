@@ -11,7 +11,7 @@ import java.util.List;
  * @param state State of a landing. The last three are final.
  * <ul>
  * <li>{@code queued}: it waits for older landings of the same repository and base.
- * <li>{@code testing}: the gateway merges the work with the base, and tests the result.
+ * <li>{@code testing}: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
  * <li>{@code reviewing}: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
  * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.
  * <li>{@code checking}: the work is being pushed, or its pull request waits for checks and reviews.
@@ -42,6 +42,7 @@ import java.util.List;
  * @param findings The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none. Optional.
  * @param discardId The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair. Optional.
  * @param reviewer Agent that reads the new code of its repairs. Absent if a person has to. Optional.
+ * @param lacksFixCommand True if it is held for conflicts or new code that a {@code fixCommand} could probably have handled, and the repository had none. Optional.
  * @param pullRequestUrl Page of its pull request. Optional.
  * @param repairs Number of all its repairs.
  * @param usage Tokens and cost of all its repairs, and of their reviews. Absent if the agents have reported none. Optional.
@@ -69,6 +70,7 @@ public record Landing(
     List<LandingFinding> findings,
     String discardId,
     String reviewer,
+    Boolean lacksFixCommand,
     String pullRequestUrl,
     long repairs,
     TurnUsage usage,
@@ -97,6 +99,7 @@ public record Landing(
     private List<LandingFinding> findings;
     private String discardId;
     private String reviewer;
+    private Boolean lacksFixCommand;
     private String pullRequestUrl;
     private long repairs;
     private TurnUsage usage;
@@ -113,7 +116,7 @@ public record Landing(
      * State of a landing. The last three are final.
      * <ul>
      * <li>{@code queued}: it waits for older landings of the same repository and base.
-     * <li>{@code testing}: the gateway merges the work with the base, and tests the result.
+     * <li>{@code testing}: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
      * <li>{@code reviewing}: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
      * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.
      * <li>{@code checking}: the work is being pushed, or its pull request waits for checks and reviews.
@@ -164,6 +167,8 @@ public record Landing(
     public Builder discardId(String value) { this.discardId = value; return this; }
     /** Agent that reads the new code of its repairs. Absent if a person has to. Optional. */
     public Builder reviewer(String value) { this.reviewer = value; return this; }
+    /** True if it is held for conflicts or new code that a {@code fixCommand} could probably have handled, and the repository had none. Optional. */
+    public Builder lacksFixCommand(boolean value) { this.lacksFixCommand = value; return this; }
     /** Page of its pull request. Optional. */
     public Builder pullRequestUrl(String value) { this.pullRequestUrl = value; return this; }
     /** Number of all its repairs. */
@@ -179,6 +184,6 @@ public record Landing(
     /** Time of the last change. */
     public Builder updatedAt(Instant value) { this.updatedAt = value; return this; }
 
-    public Landing build() { return new Landing(id, state, reason, message, round, maxRounds, sessionId, repositoryId, subject, way, base, approvedCheckpoint, commit, repaired, unread, findings, discardId, reviewer, pullRequestUrl, repairs, usage, steps, approvedBy, createdAt, updatedAt); }
+    public Landing build() { return new Landing(id, state, reason, message, round, maxRounds, sessionId, repositoryId, subject, way, base, approvedCheckpoint, commit, repaired, unread, findings, discardId, reviewer, lacksFixCommand, pullRequestUrl, repairs, usage, steps, approvedBy, createdAt, updatedAt); }
   }
 }

@@ -8,7 +8,7 @@ package diminuendo.model;
  * @param state State of a landing. The last three are final.
  * <ul>
  * <li>{@code queued}: it waits for older landings of the same repository and base.
- * <li>{@code testing}: the gateway merges the work with the base, and tests the result.
+ * <li>{@code testing}: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
  * <li>{@code reviewing}: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
  * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.
  * <li>{@code checking}: the work is being pushed, or its pull request waits for checks and reviews.
@@ -48,7 +48,7 @@ public record LandingStatus(
      * State of a landing. The last three are final.
      * <ul>
      * <li>{@code queued}: it waits for older landings of the same repository and base.
-     * <li>{@code testing}: the gateway merges the work with the base, and tests the result.
+     * <li>{@code testing}: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
      * <li>{@code reviewing}: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
      * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.
      * <li>{@code checking}: the work is being pushed, or its pull request waits for checks and reviews.

@@ -7,9 +7,9 @@ import java.time.Instant;
 /**
  * An entry in the history of a landing.
  * @param at Time of the step.
- * @param kind Kind of the step. {@code flaky} is a failure that did not repeat. Values: {@code approved}, {@code rejected}, {@code passed}, {@code failed}, {@code flaky}, {@code repair}, {@code review}, {@code pushed}, {@code rerun}, {@code held}, {@code ended}.
+ * @param kind Kind of the step. {@code flaky} is a failure that did not repeat, and {@code fixed} a result of the fix command. Values: {@code approved}, {@code rejected}, {@code passed}, {@code failed}, {@code flaky}, {@code fixed}, {@code repair}, {@code review}, {@code pushed}, {@code rerun}, {@code held}, {@code ended}.
  * @param text Description for people.
- * @param output Excerpt of the output of a failed test run. Lists of landings omit it. Optional.
+ * @param output Excerpt of the output of a failed test run or fix command. Lists of landings omit it. Optional.
  */
 public record LandingStep(
     Instant at,
@@ -28,11 +28,11 @@ public record LandingStep(
 
     /** Time of the step. */
     public Builder at(Instant value) { this.at = value; return this; }
-    /** Kind of the step. {@code flaky} is a failure that did not repeat. Values: {@code approved}, {@code rejected}, {@code passed}, {@code failed}, {@code flaky}, {@code repair}, {@code review}, {@code pushed}, {@code rerun}, {@code held}, {@code ended}. */
+    /** Kind of the step. {@code flaky} is a failure that did not repeat, and {@code fixed} a result of the fix command. Values: {@code approved}, {@code rejected}, {@code passed}, {@code failed}, {@code flaky}, {@code fixed}, {@code repair}, {@code review}, {@code pushed}, {@code rerun}, {@code held}, {@code ended}. */
     public Builder kind(String value) { this.kind = value; return this; }
     /** Description for people. */
     public Builder text(String value) { this.text = value; return this; }
-    /** Excerpt of the output of a failed test run. Lists of landings omit it. Optional. */
+    /** Excerpt of the output of a failed test run or fix command. Lists of landings omit it. Optional. */
     public Builder output(String value) { this.output = value; return this; }
 
     public LandingStep build() { return new LandingStep(at, kind, text, output); }

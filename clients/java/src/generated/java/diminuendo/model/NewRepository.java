@@ -16,6 +16,8 @@ import java.util.Objects;
  * @param setupCommand Command that runs in each new clone before its first turn, such as {@code npm ci}. Optional.
  * @param copyFiles Ignored files of a folder that each new clone gets, such as {@code .env}. Optional.
  * @param runCommand Command that starts the application for a preview, such as {@code npm run dev}. Optional.
+ * @param fixCommand Command that updates lock files, formats code and runs generators, such as <code>npm install &#38;&#38; npm run format</code>. A landing runs it on a fresh
+ * copy before a repair and after one, with the time limit of a test run, and commits the files that it writes. Optional.
  * @param branchPattern Name of the branch of each new session. By default <code>diminuendo/{slug}-{id}</code>. Optional.
  * @param testCommand Command that runs the tests and exits with 0 if they pass, such as {@code npm test}. Optional.
  * @param testPaths Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as {@code tests/} and {@code *.test.*}. Optional.
@@ -42,6 +44,7 @@ public record NewRepository(
     String setupCommand,
     List<String> copyFiles,
     String runCommand,
+    String fixCommand,
     String branchPattern,
     String testCommand,
     List<String> testPaths,
@@ -59,6 +62,7 @@ public record NewRepository(
     private String setupCommand;
     private List<String> copyFiles;
     private String runCommand;
+    private String fixCommand;
     private String branchPattern;
     private String testCommand;
     private List<String> testPaths;
@@ -87,6 +91,11 @@ public record NewRepository(
     public Builder copyFiles(List<String> value) { this.copyFiles = value; return this; }
     /** Command that starts the application for a preview, such as {@code npm run dev}. Optional. */
     public Builder runCommand(String value) { this.runCommand = value; return this; }
+    /**
+     * Command that updates lock files, formats code and runs generators, such as <code>npm install &#38;&#38; npm run format</code>. A landing runs it on a fresh
+     * copy before a repair and after one, with the time limit of a test run, and commits the files that it writes. Optional.
+     */
+    public Builder fixCommand(String value) { this.fixCommand = value; return this; }
     /** Name of the branch of each new session. By default <code>diminuendo/{slug}-{id}</code>. Optional. */
     public Builder branchPattern(String value) { this.branchPattern = value; return this; }
     /** Command that runs the tests and exits with 0 if they pass, such as {@code npm test}. Optional. */
@@ -114,6 +123,6 @@ public record NewRepository(
      */
     public Builder unneededFilters(List<String> value) { this.unneededFilters = value; return this; }
 
-    public NewRepository build() { return new NewRepository(Objects.requireNonNull(kind, "kind is required"), Objects.requireNonNull(location, "location is required"), name, credential, isTrusted, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, workerLabels, unneededFilters); }
+    public NewRepository build() { return new NewRepository(Objects.requireNonNull(kind, "kind is required"), Objects.requireNonNull(location, "location is required"), name, credential, isTrusted, setupCommand, copyFiles, runCommand, fixCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, workerLabels, unneededFilters); }
   }
 }

@@ -38,6 +38,8 @@ import java.util.List;
  * @param setupCommand Command that runs in each new clone before its first turn, such as {@code npm ci}. Optional.
  * @param copyFiles Ignored files of a folder that each new clone gets, such as {@code .env}. Optional.
  * @param runCommand Command that starts the application for a preview, such as {@code npm run dev}. Optional.
+ * @param fixCommand Command that updates lock files, formats code and runs generators, such as <code>npm install &#38;&#38; npm run format</code>. A landing runs it on a fresh
+ * copy before a repair and after one, with the time limit of a test run, and commits the files that it writes. Optional.
  * @param branchPattern Name of the branch of each new session. By default <code>diminuendo/{slug}-{id}</code>. Optional.
  * @param testCommand Command that runs the tests and exits with 0 if they pass, such as {@code npm test}. Optional.
  * @param testPaths Files that belong to the tests; all others are code. If absent or empty, those of common layouts, such as {@code tests/} and {@code *.test.*}. Optional.
@@ -77,6 +79,7 @@ public record Repository(
     String setupCommand,
     List<String> copyFiles,
     String runCommand,
+    String fixCommand,
     String branchPattern,
     String testCommand,
     List<String> testPaths,
@@ -107,6 +110,7 @@ public record Repository(
     private String setupCommand;
     private List<String> copyFiles;
     private String runCommand;
+    private String fixCommand;
     private String branchPattern;
     private String testCommand;
     private List<String> testPaths;
@@ -172,6 +176,11 @@ public record Repository(
     public Builder copyFiles(List<String> value) { this.copyFiles = value; return this; }
     /** Command that starts the application for a preview, such as {@code npm run dev}. Optional. */
     public Builder runCommand(String value) { this.runCommand = value; return this; }
+    /**
+     * Command that updates lock files, formats code and runs generators, such as <code>npm install &#38;&#38; npm run format</code>. A landing runs it on a fresh
+     * copy before a repair and after one, with the time limit of a test run, and commits the files that it writes. Optional.
+     */
+    public Builder fixCommand(String value) { this.fixCommand = value; return this; }
     /** Name of the branch of each new session. By default <code>diminuendo/{slug}-{id}</code>. Optional. */
     public Builder branchPattern(String value) { this.branchPattern = value; return this; }
     /** Command that runs the tests and exits with 0 if they pass, such as {@code npm test}. Optional. */
@@ -217,6 +226,6 @@ public record Repository(
     /** Time of the registration. */
     public Builder createdAt(Instant value) { this.createdAt = value; return this; }
 
-    public Repository build() { return new Repository(id, name, kind, location, credential, ownLogin, ownLoginAccount, isTrusted, acceptedVersions, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, workerLabels, unneededFilters, autoReview, state, progress, message, defaultBranch, uncommittedFiles, uncommittedPaths, createdBy, createdAt); }
+    public Repository build() { return new Repository(id, name, kind, location, credential, ownLogin, ownLoginAccount, isTrusted, acceptedVersions, setupCommand, copyFiles, runCommand, fixCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, workerLabels, unneededFilters, autoReview, state, progress, message, defaultBranch, uncommittedFiles, uncommittedPaths, createdBy, createdAt); }
   }
 }

@@ -29,6 +29,7 @@ import java.util.List;
  * @param runCommand New command that starts the application. Optional.
  * @param branchPattern New pattern for the branches of new sessions. Optional.
  * @param testCommand New command that runs the tests. Optional.
+ * @param fixCommand New command that updates lock files, formats code and runs generators. An open landing gets it with its next approval. Optional.
  * @param testPaths New patterns of test files. An empty list restores the default. Optional.
  * @param testTimeLimitMs New time limit of a test run, in milliseconds. Optional.
  * @param autoReview New settings for automatic reviews, with all fields. Optional.
@@ -49,6 +50,7 @@ public record RepositoryPatch(
     OrNull<String> runCommand,
     OrNull<String> branchPattern,
     OrNull<String> testCommand,
+    OrNull<String> fixCommand,
     List<String> testPaths,
     OrNull<Long> testTimeLimitMs,
     OrNull<AutoReview> autoReview,
@@ -70,6 +72,7 @@ public record RepositoryPatch(
     private OrNull<String> runCommand;
     private OrNull<String> branchPattern;
     private OrNull<String> testCommand;
+    private OrNull<String> fixCommand;
     private List<String> testPaths;
     private OrNull<Long> testTimeLimitMs;
     private OrNull<AutoReview> autoReview;
@@ -133,6 +136,10 @@ public record RepositoryPatch(
     public Builder testCommand(String value) { this.testCommand = OrNull.unlessAbsent(value); return this; }
     /** Sends null as {@code testCommand}. */
     public Builder testCommandAsNull() { this.testCommand = new OrNull<>(null); return this; }
+    /** New command that updates lock files, formats code and runs generators. An open landing gets it with its next approval. Optional. */
+    public Builder fixCommand(String value) { this.fixCommand = OrNull.unlessAbsent(value); return this; }
+    /** Sends null as {@code fixCommand}. */
+    public Builder fixCommandAsNull() { this.fixCommand = new OrNull<>(null); return this; }
     /** New patterns of test files. An empty list restores the default. Optional. */
     public Builder testPaths(List<String> value) { this.testPaths = value; return this; }
     /** New time limit of a test run, in milliseconds. Optional. */
@@ -154,6 +161,6 @@ public record RepositoryPatch(
     /** Versions from a {@code TrustRequest} that a person has accepted. They are added, and the repository keeps the newest 100. Optional. */
     public Builder acceptedVersions(List<String> value) { this.acceptedVersions = value; return this; }
 
-    public RepositoryPatch build() { return new RepositoryPatch(name, location, credential, ownLogin, ownLoginAccount, setupCommand, copyFiles, runCommand, branchPattern, testCommand, testPaths, testTimeLimitMs, autoReview, workerLabels, unneededFilters, reviewedSetup, isTrusted, acceptedVersions); }
+    public RepositoryPatch build() { return new RepositoryPatch(name, location, credential, ownLogin, ownLoginAccount, setupCommand, copyFiles, runCommand, branchPattern, testCommand, fixCommand, testPaths, testTimeLimitMs, autoReview, workerLabels, unneededFilters, reviewedSetup, isTrusted, acceptedVersions); }
   }
 }

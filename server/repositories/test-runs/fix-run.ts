@@ -1,0 +1,58 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { changedPaths, SUBMODULE } from "../../sessions/changes/tree-diff.ts";
+import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
+import { GitError } from "../../sessions/git/git.ts";
+import { pointersAmong } from "../../sessions/git/lfs-content.ts";
+import { overlay } from "../git-commands.ts";
+import { SetupOutput } from "../setup/setup-output.ts";
+import type { RunWorkspace } from "./run-workspace.ts";
+import type { TestRunRequest, TestRunResult } from "./test-run.ts";
+
+/** Maximum size of the compressed files that a fix command writes. They are sent to the owner of the session in one message. */
+const MAX_PACK_BYTES = 16 * 1024 * 1024;
+
+/**
+ * Runs the set-up and the fix command in a new workspace, and collects the files that the fix command has written.
+ *
+ * @param input the tree of the workspace
+ * @throws GitError
+ */
+export async function runFix(
+  workspace: RunWorkspace,
+  store: CheckpointStore,
+  input: string,
+  { setupCommand, signal }: TestRunRequest,
+  runCommand: () => Promise<TestRunResult>,
+): Promise<TestRunResult> {
+  const ofSetup = new Set<string>();
+  const setUp = async (before: string) => {
+    if (!setupCommand) return true;
+    const setup = { command: setupCommand, timeLimitMs: LIMITS.setupTimeout, output: new SetupOutput(), signal };
+    const { exitCode } = await workspace.setUp({ name: "set-up", ...setup });
+    for (const change of await changedPaths(store.git, before, await workspace.readTree(signal)))
+      if (change.before === null) ofSetup.add(change.path);
+    return exitCode === 0;
+  };
+  const isSetUp = await setUp(input);
+  let result = await runCommand();
+  // A set-up rejects an outdated lock file. The command may have updated that, and then lacked the programs that the set-up installs.
+  if (!isSetUp && result.status !== "passed" && (await setUp(await workspace.readTree(signal)))) result = await runCommand();
+  if (result.status !== "passed") return result;
+
+  const changes = (await changedPaths(store.git, input, await workspace.readTree(signal))).filter(({ path }) => !ofSetup.has(path));
+  const files = changes.flatMap(({ after }) => after ?? []);
+  if (
+    files.some(({ mode }) => mode === SUBMODULE) ||
+    (
+      await pointersAmong(
+        store.git,
+        files.map(({ id }) => id),
+      )
+    ).size > 0
+  )
+    throw new GitError("The fix command has changed a submodule or a file of Git LFS, which the gateway does not commit.");
+  const tree = await overlay(store, input, changes);
+  const pack = await store.git.bytes(["pack-objects", "--revs", "--stdout", "--quiet"], { input: `${tree}\n^${input}\n`, signal });
+  if (pack.length > MAX_PACK_BYTES) throw new GitError(`The files of the fix command exceed the maximum of ${MAX_PACK_BYTES} bytes.`);
+  return { ...result, written: { tree, pack: pack.toString("base64") } };
+}
