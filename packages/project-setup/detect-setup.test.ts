@@ -106,7 +106,7 @@ test.each<[string, Record<string, string | object>, string, string | undefined]>
   ],
   [
     "go.mod",
-    { ".gitlab-ci.yml": "  - go vet ./...\n  - go generate ./..." },
+    { ".gitlab-ci.yml": "  - go vet ./...\n  - go generate ./...\n  - gofmt -l ." },
     "go test ./... && go vet ./...",
     "go mod tidy && go generate ./... && go fmt ./...",
   ],
@@ -121,7 +121,7 @@ test.each<[string, Record<string, string | object>, string, string | undefined]>
     "api/go.mod",
     { [CI]: `working-directory: ./api\n${runs("go vet ./...")}` },
     "(cd api && go test ./...) &&\n(cd api && go vet ./...)",
-    "cd api && go mod tidy && go fmt ./...",
+    "cd api && go mod tidy",
   ],
 ])("the checks of CI and the fix command of %j with %j", (files, texts, testCommand, fixCommand) => {
   const { commands } = detect(files, texts);

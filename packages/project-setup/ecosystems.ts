@@ -63,7 +63,19 @@ export const MANIFESTS: readonly string[] = [
 export const MARKERS: readonly string[] = [
   ...[...Object.keys(NODE_LOCKS), "pnpm-workspace.yaml", ".yarnrc.yml"],
   ...["uv.lock", "poetry.lock", "pdm.lock", "Pipfile.lock", "manage.py", "pytest.ini", "conftest.py", "tests/__init__.py"],
-  ...["Cargo.lock", "rustfmt.toml", ".rustfmt.toml", "src/main.rs", "go.mod", "main.go", "mvnw", "gradlew", ...GRADLE_SETTINGS],
+  ...[
+    "Cargo.lock",
+    "rustfmt.toml",
+    ".rustfmt.toml",
+    "src/main.rs",
+    "go.mod",
+    ".golangci.yml",
+    ".golangci.yaml",
+    "main.go",
+    "mvnw",
+    "gradlew",
+    ...GRADLE_SETTINGS,
+  ],
   ...["Gemfile", ".rspec", "Rakefile", "bin/rails", "bin/dev", "artisan", "phpunit.xml", "phpunit.xml.dist"],
 ];
 
@@ -259,7 +271,8 @@ const go: Ecosystem = {
   commands(folder) {
     const program = [".", "./cmd/server", "./cmd/api", "./cmd/web", "./cmd"].find((path) => has(folder, `${path}/main.go`.slice(2)));
     const [check, generator] = ["go vet", "go generate"].map((start) => folder.ci.find((command) => command.startsWith(start)));
-    const fix = all("go mod tidy", generator, "go fmt ./...");
+    const isFormatted = has(folder, ".golangci.yml", ".golangci.yaml") || folder.ci.some((command) => /^go ?fmt /.test(command));
+    const fix = all("go mod tidy", generator, isFormatted && "go fmt ./...");
     return { install: "go mod download", run: program && `go run ${program}`, test: "go test ./...", check, fix };
   },
 };

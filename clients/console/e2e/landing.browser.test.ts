@@ -144,3 +144,24 @@ test("the warning of unpushed commits ends with the landing that publishes them"
   expect(await until(id)).toMatchObject({ state: "landed" });
   await expect.poll(() => warning.count()).toBe(0);
 });
+
+test("a hold for a lock file proposes the fix command", async () => {
+  const files = { "package.json": "{}\n", "package-lock.json": "{}\n" };
+  const { gateway, repositoryId, call, work, land, until } = await startLanding(files, { testCommand: "true" });
+  const [first, second] = [await work("echo a > package-lock.json"), await work("echo b > package-lock.json")];
+  await land(first);
+  await until(first);
+  await land(second, { maxRounds: 0 });
+  await until(second);
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/s/${second}`);
+  await page.locator(".landing-bar").getByText("npm install --package-lock-only").waitFor();
+  await expectGoodPage({ page, complaints });
+  await page.screenshot({ path: "/tmp/fix-real/hint.png" });
+  await page.getByRole("button", { name: "Use this fix command" }).click();
+  await page.getByText("The fix command is saved.").waitFor();
+  expect(await call("GET", `/repositories/${repositoryId}`)).toMatchObject({ fixCommand: "npm install --package-lock-only" });
+  await page.goto(`${gateway.url}/settings/repositories`); //SHOT
+  await page.getByRole("button", { name: /Set-up/ }).first().click(); //SHOT
+  await page.getByLabel("Fix command").scrollIntoViewIfNeeded(); //SHOT
+  await page.screenshot({ path: "/tmp/fix-real/form.png" });
+});

@@ -19,7 +19,7 @@ function attempts(read: () => Promise<null>): () => Promise<unknown> {
     }),
   );
   const context = stub({ tenantId: "acme", job: { attempt: 1 }, signal: new AbortController().signal });
-  return () => job?.run({ landingId: "landing", sessionId: "session", step: 1, queue: "main" }, context);
+  return async () => job?.run({ landingId: "landing", sessionId: "session", step: 1, queue: "main" }, context);
 }
 
 test("the last step of a landing is repeated only after a temporary failure", async () => {

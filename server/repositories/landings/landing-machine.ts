@@ -13,6 +13,7 @@ import {
   hasEnded,
   type Phase,
   QUOTE_OPENING,
+  type Postponed,
   type Repair,
   type StoredLanding,
   settledOf,
@@ -198,7 +199,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       proceed(landing);
       break;
     case "needs_repair":
-      fixOrRepair(landing, event.repair);
+      fixFirst(landing, event.repair);
       break;
     case "repair_paused":
       if (event.message !== undefined) landing.waiting = undefined;
@@ -245,7 +246,9 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       break;
     case "held":
       if (landing.repair !== undefined && !landing.repair.hasRun) landing.repairs--;
-      hold(landing, event.reason, event.message);
+      // A set-up rejects a lock file that is outdated.
+      if (landing.phase === "test" && event.reason === "setup_failed") fixFirst(landing, { reason: event.reason, message: event.message });
+      else hold(landing, event.reason, event.message);
       break;
     case "stop_requested":
       landing.discardId = event.discardId;
@@ -357,18 +360,24 @@ function resolveConflicts(landing: StoredLanding, { conflicts, areCommitted, isE
   const cause = areCommitted ? "Conflict markers were committed" : `The work conflicted with ${landing.base}`;
   const named = abbreviatedPaths(conflicts.map((path) => JSON.stringify(path)));
   const prompt = areCommitted ? `Resolve the conflicts whose markers are still in ${named}. Keep the intent of both sides.` : "";
-  (areCommitted ? beginRepair : fixOrRepair)(landing, { summary: `${cause} in ${abbreviatedPaths(conflicts)}.`, prompt });
+  (areCommitted ? beginRepair : fixFirst)(landing, { summary: `${cause} in ${abbreviatedPaths(conflicts)}.`, prompt });
 }
 
 /** The fix command gets one attempt for each commit of the base and each repair, so that it cannot loop. */
-function fixOrRepair(landing: StoredLanding, repair: Repair): void {
+function fixFirst(landing: StoredLanding, next: Postponed): void {
   const { fixCommand } = landing.approval;
   const attempt = `${candidateOf(landing).base.commit} ${landing.repairs}`;
-  if (fixCommand === undefined || landing.fixTried === attempt || repair.comments?.length) beginRepair(landing, repair);
+  const needsAgent = "prompt" in next && Boolean(next.comments?.length);
+  if (fixCommand === undefined || landing.fixTried === attempt || needsAgent) withoutFix(landing, next);
   else {
     enter(landing, "fix", `Running ${fixCommand}`);
-    Object.assign(landing, { fixTried: attempt, postponed: repair });
+    Object.assign(landing, { fixTried: attempt, postponed: next });
   }
+}
+
+function withoutFix(landing: StoredLanding, next: Postponed): void {
+  if ("prompt" in next) beginRepair(landing, next);
+  else hold(landing, next.reason, next.message);
 }
 
 function endFix(landing: StoredLanding, { work, isCleared, unread }: LandingEvent & { type: "fixed" }): void {
@@ -377,7 +386,7 @@ function endFix(landing: StoredLanding, { work, isCleared, unread }: LandingEven
     if (isCleared) landing.cleared = work.head;
     candidateOf(landing).unread = undefined;
     restart(landing);
-  } else if (landing.postponed !== undefined) beginRepair(landing, landing.postponed);
+  } else if (landing.postponed !== undefined) withoutFix(landing, landing.postponed);
   else if (unread?.paths.length === 0) clearWork(landing);
   else {
     if (unread !== undefined) candidateOf(landing).unread = unread;

@@ -97,6 +97,9 @@ export interface Repair {
   readonly feedbackIds?: readonly string[];
 }
 
+/** The repair or the hold that follows the fix command, unless that changes something. */
+export type Postponed = Repair | { readonly reason: HoldReason; readonly message: string };
+
 /** A commit of the pull request, and what is known of its checks. */
 export interface PushedCommit extends Pick<Candidate, "tree"> {
   readonly commit: string;
@@ -143,8 +146,7 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   discardId?: string | undefined;
   /** The agent's last message in its latest repair. */
   answer?: string | undefined;
-  /** The repair that begins unless the fix command changes something. */
-  postponed?: Repair | undefined;
+  postponed?: Postponed | undefined;
   /** The commit of the base and the number of repairs with which the fix command was last tried instead of a repair. */
   fixTried?: string | undefined;
   pushed?: PushedCommit | undefined;

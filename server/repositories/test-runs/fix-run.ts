@@ -1,4 +1,5 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { generatedPaths } from "../../sessions/changes/generated-files.ts";
 import { changedPaths, SUBMODULE } from "../../sessions/changes/tree-diff.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { GitError } from "../../sessions/git/git.ts";
@@ -24,22 +25,30 @@ export async function runFix(
   { setupCommand, signal }: TestRunRequest,
   runCommand: () => Promise<TestRunResult>,
 ): Promise<TestRunResult> {
+  // A checkout can differ from its tree, for example in line endings.
+  const initial = await workspace.readTree(signal);
+  /** The files that the set-up has created or adapted, except for lock files and generated files that it has updated. */
   const ofSetup = new Set<string>();
   const setUp = async (before: string) => {
     if (!setupCommand) return true;
     const setup = { command: setupCommand, timeLimitMs: LIMITS.setupTimeout, output: new SetupOutput(), signal };
     const { exitCode } = await workspace.setUp({ name: "set-up", ...setup });
-    for (const change of await changedPaths(store.git, before, await workspace.readTree(signal)))
-      if (change.before === null) ofSetup.add(change.path);
+    const changes = await changedPaths(store.git, before, await workspace.readTree(signal));
+    const generated = await generatedPaths(
+      store.git,
+      input,
+      changes.flatMap((change) => (change.before === null ? [] : change.path)),
+    );
+    for (const { path } of changes) if (!generated.has(path)) ofSetup.add(path);
     return exitCode === 0;
   };
-  const isSetUp = await setUp(input);
+  const isSetUp = await setUp(initial);
   let result = await runCommand();
   // A set-up rejects an outdated lock file. The command may have updated that, and then lacked the programs that the set-up installs.
   if (!isSetUp && result.status !== "passed" && (await setUp(await workspace.readTree(signal)))) result = await runCommand();
   if (result.status !== "passed") return result;
 
-  const changes = (await changedPaths(store.git, input, await workspace.readTree(signal))).filter(({ path }) => !ofSetup.has(path));
+  const changes = (await changedPaths(store.git, initial, await workspace.readTree(signal))).filter(({ path }) => !ofSetup.has(path));
   const files = changes.flatMap(({ after }) => after ?? []);
   if (
     files.some(({ mode }) => mode === SUBMODULE) ||

@@ -63,7 +63,10 @@ export class RunGroup {
       const limited = AbortSignal.any([signal, AbortSignal.timeout(LIMITS.cloneTimeout)]);
       if (reused === null) await storeCommits();
       await (reused === null ? workspace.checkOut(limited) : workspace.reset(checkpoint, reused.changes, limited));
-      if (request.isFix) return await runFix(workspace, store, checkpoint.tree, request, () => runTests(workspace, request));
+      if (request.isFix)
+        return await runFix(workspace, store, checkpoint.tree, request, async () =>
+          unlessDiskFull(disk, await runTests(workspace, request)),
+        );
       const ran = (reused === null ? await setUp(workspace, request, disk) : null) ?? (await runTests(workspace, { ...request, command }));
       const message = [ran.message ?? [], notes, workspace.notes].flat().join(" ");
       const result = await unlessDiskFull(disk, { ...ran, ...(alone !== null && { isAlone: true }), ...(message !== "" && { message }) });

@@ -83,3 +83,14 @@ test("land shows an unread repair, and needs its confirmation without a terminal
   expect(result).toMatchObject({ exitCode: 2, errors: expect.stringMatching(/\+cheat\(\).*--confirm-unread 22/s) });
   expect([patch.mock.calls, create.mock.calls.length]).toEqual([[[{ sessionId: "aaaa", from: "11", to: "22" }]], 1]);
 });
+
+test("show proposes the fix command that could have spared a hold", async () => {
+  const held = { ...landing("held"), repositoryId: "shop", lacksFixCommand: true };
+  const rest = {
+    landings: { list: async () => ({ body: { items: [held] } }), read: async () => ({ body: held }) },
+    sessionChanges: { list: async () => ({ body: { from: "a", to: "b" } }), patch: async () => ({ body: new Response("") }) },
+    repositorySetups: { propose: async () => ({ body: { settings: { fixCommand: "uv lock" } } }) },
+  };
+  expect((await run("landings show", "aaaa", rest)).footer).toContain("diminuendo repositories update shop --fix 'uv lock'");
+
+});

@@ -1,7 +1,8 @@
 import type { Landing, RestClient } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
+import { shellWord } from "../../../../packages/text-files/shell-words.ts";
 import { wrap } from "../../../../packages/text-files/wrap-text.ts";
-import { landingDetail, landingFinding, landingStep, landingSummary } from "../../../shared/landing.ts";
+import { FIX_COMMAND_ADVICE, landingDetail, landingFinding, landingStep, landingSummary } from "../../../shared/landing.ts";
 import type { Result } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
 import { harmless, marked, oneLine, utcSecond } from "../../style.ts";
@@ -63,8 +64,16 @@ export async function landingResult(rest: RestClient, landing: Landing): Promise
     const review = landing.reason === "unread" ? `\nLet a reviewer read it with: diminuendo landings review ${id} --reviewer AGENT` : "";
     const reject = landing.round > 0 ? `\nLet the agent try again with: diminuendo landings reject ${id} COMMENT` : "";
     const footer = `\nContinue with: diminuendo landings approve ${id} --tree ${to}${review}${reject}\nOr stop with: diminuendo landings stop ${id}`;
-    return { json: { ...landing, tree: to, patch }, text, ...(state === "held" && { footer }) };
+    return { json: { ...landing, tree: to, patch }, text, ...(state === "held" && { footer: (await fixAdvice(rest, landing)) + footer }) };
   } catch (error) {
     return { json: landing, text: history, warning: harmless(`The changes cannot be read. ${(error as Error).message}`) };
   }
+}
+
+/** Returns lines that propose a fix command, if one could have spared a hold. Reading the proposal needs `integration:manage`. */
+async function fixAdvice(rest: RestClient, { lacksFixCommand, repositoryId }: Landing): Promise<string> {
+  if (!lacksFixCommand) return "";
+  const proposal = await rest.repositorySetups.propose({ repositoryId }).catch(() => null);
+  const command = shellWord(proposal?.body.settings.fixCommand ?? "COMMAND");
+  return `\n${FIX_COMMAND_ADVICE}\nSet it with: diminuendo repositories update ${repositoryId} --fix ${harmless(command)}\n`;
 }

@@ -14,6 +14,7 @@ import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { LandingFindings } from "./landing-findings.tsx";
+import { FixCommandHint } from "./fix-command-hint.tsx";
 import { dismissed, shownFiles, useLanding } from "./landing-state.ts";
 import { RejectDialog } from "./reject-dialog.tsx";
 import { ReviewerDialog } from "./reviewer-dialog.tsx";
@@ -61,6 +62,7 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
       <Problem message={problem} />
       {isRejecting && state === "held" && <RejectDialog {...key} onClose={() => setRejecting(false)} />}
       {choosesReviewer && details?.reason === "unread" && <ReviewerDialog landing={details} onClose={() => setChoosesReviewer(false)} />}
+      {state === "held" && details?.lacksFixCommand && <FixCommandHint repositoryId={details.repositoryId} />}
       {showsSteps && <StepsDialog session={session} onClose={() => setShowsSteps(false)} />}
     </div>
   );

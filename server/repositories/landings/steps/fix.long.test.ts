@@ -67,17 +67,21 @@ test.each([
   expect(await read(folder, "out.txt")).toBe(state === "landed" ? "fee.sh\nx.sh\ny.sh\n" : "fee.sh\nx.sh\n");
 });
 
-test("failing tests get the command first, and new files of the set-up are not committed", async () => {
-  const { landing, folder } = await landOne({ ...CHECKS_FORMAT, setupCommand: "touch installed" }, "echo 'More  ' >> notes.txt");
+test("failing tests get the command first, and the changes of the set-up are not committed", async () => {
+  const { landing, folder } = await landOne(
+    { ...CHECKS_FORMAT, setupCommand: "! grep More notes.txt || (touch installed; echo : >> lib/fee.sh)" },
+    "echo 'More  ' >> notes.txt",
+  );
   expect(landing).toMatchObject({ state: "landed", repairs: 0 });
   expect(await read(folder, "notes.txt")).toBe("Notes\nMore\n");
+  expect(await read(folder, "lib/fee.sh")).toBe(SHOP["lib/fee.sh"]);
   await expect(read(folder, "installed")).rejects.toThrow("ENOENT");
 });
 
 test("the command updates a lock file that the set-up rejects, and then gets the installed programs", async () => {
   const setupCommand = "sed 's/ locked//' deps.lock | cmp - requirements.txt && touch installed";
   const settings = { setupCommand, fixCommand: `${LOCK} && test -e installed` };
-  const { landing, folder } = await landOne(settings, "echo b==1 >> requirements.txt", undefined, LOCKED);
+  const { landing, folder } = await landOne(settings, "rm installed; echo b==1 >> requirements.txt", undefined, LOCKED);
   expect(landing).toMatchObject({ state: "landed", repairs: 0 });
   expect(await read(folder, "deps.lock")).toBe("a==1 locked\nb==1 locked\n");
 });

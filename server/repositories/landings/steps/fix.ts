@@ -92,7 +92,8 @@ async function writesAgain(step: FixStep, head: string, files: readonly Conflict
 async function run({ parts, key, landing, session, store, notes, signal }: FixStep, tree: string): Promise<string | null> {
   // Another worker may run it.
   await session.workspace.storeFolder();
-  const { written, message = "", output } = await parts.runFix({ ...key, sessionId: landing.sessionId, tree }, signal);
+  const { written, cause, message = "", output } = await parts.runFix({ ...key, sessionId: landing.sessionId, tree }, signal);
+  if (cause === "disk_full") throw new Hold("blocked", message);
   if (written === undefined) {
     const text = `The fix command failed. ${message}`.trimEnd();
     notes.push({ kind: "failed", text, output: withoutMiddle(withoutEscapes(output), MAX_OUTPUT_LENGTH) });
