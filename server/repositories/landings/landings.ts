@@ -248,11 +248,12 @@ export class Landings {
   ): Promise<Approval> {
     const [{ session, membership }, { way, options }] = [call, terms];
     const requester = await this.#admit(call, terms);
-    const tests = await readTestSettings(this.#parts.repositories, membership.tenantId, terms.repositoryId);
+    const { repositories } = this.#parts;
+    const tests = await readTestSettings(repositories, membership.tenantId, terms.repositoryId);
     if (tests.command === null && (way !== "pull_request" || options.allowNoChecks)) {
       throw new GatewayError("INVALID_STATE", "The repository has no test command, so nothing would test the merge. Set one first.");
     }
-    const fixCommand = (await repositories.read(tenantId, terms.repositoryId))?.fixCommand ?? undefined;
+    const fixCommand = (await repositories.read(membership.tenantId, terms.repositoryId))?.fixCommand ?? undefined;
     await session.scope.admit(call);
     // The commit must not store its response under the idempotency key of this request.
     const own = await memberCall(this.#parts, session, requester, terms.id);

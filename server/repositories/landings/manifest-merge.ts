@@ -55,7 +55,7 @@ function mergeDependencies(ours: string[], ancestor: string[], theirs: string[])
   const byName = (lines: string[]) => new Map(lines.map((line) => [ENTRY.exec(line)?.[1] ?? "", line.replace(/,(?=\r?\n)/, "")]));
   const [own, before, other] = [byName(ours), byName(ancestor), byName(theirs)];
   if (own.has("") || other.has("") || own.size < ours.length || other.size < theirs.length) return undefined;
-  // Without the surrounding tables, a removal cannot be told from a move to another table.
+  // Without the surrounding tables, a removal looks like a move to another table.
   if ([...before.keys()].some((name) => own.has(name) !== other.has(name))) return undefined;
   const hasLastComma = [ours, theirs].some((lines) => /,\r?\n/.test(lines.at(-1) ?? ""));
   return mergeEntries(own, before, other, () => undefined)?.map(([, line], index, { length }) =>

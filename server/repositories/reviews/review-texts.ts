@@ -37,7 +37,7 @@ export const FIX_INTRODUCTION = "Another agent has reviewed your work.";
 const CAVEAT = "A failing test can still expect the wrong thing.";
 const VALID_FAILURE = "A failure counts only if it is a failed assertion, or an uncaught error from the reviewed code.";
 const UNREAD =
-  "No person reads this change: it is merged if you report nothing, and any finding stops it. Report it also if it takes back or omits a " +
+  "No person reads this change: it is merged if you report nothing, and any finding stops it. Report it also if it undoes or omits a " +
   "part of the task, of the approved work or of a colleague's work, or if it only makes a test pass instead of fixing the cause.";
 const ESCAPES = "A backslash before an at sign was added, and is not in the files.";
 const PROOFS = { reproduced: "reproduced", not_reproduced: "not reproduced", unchecked: "unchecked", pending: "unchecked" } as const;

@@ -92,5 +92,4 @@ test("show proposes the fix command that could have spared a hold", async () => 
     repositorySetups: { propose: async () => ({ body: { settings: { fixCommand: "uv lock" } } }) },
   };
   expect((await run("landings show", "aaaa", rest)).footer).toContain("diminuendo repositories update shop --fix 'uv lock'");
-
 });
