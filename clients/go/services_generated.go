@@ -1598,9 +1598,8 @@ func (s *LandingsService) Read(ctx context.Context, sessionID string, landingID 
 
 // Approve continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
 // Its `blocking` findings are dismissed. It requires the same permissions as a new landing.
-// Fails with `INVALID_STATE` unless the landing is held.
-// It requires the same permissions as a new landing. Fails with `INVALID_STATE` unless the landing is held, or if conflicts are resolved
-// only in part.
+//
+// Fails with `INVALID_STATE` unless the landing is held, or if conflicts are resolved only in part.
 //
 // `POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve`. Requires `session:write` and `session:read`.
 func (s *LandingsService) Approve(ctx context.Context, sessionID string, landingID string, body LandingApproval, options ...CallOption) (*Landing, error) {

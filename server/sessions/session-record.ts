@@ -4,6 +4,7 @@ import type {
   ChangeTotals,
   Cost,
   FailedTurn,
+  LandingState,
   LandingStatus,
   ReviewState,
   Session,
@@ -214,4 +215,8 @@ export function workspaceOf(layout: Layout, record: Pick<SessionRecord, "id" | "
 
 function withoutMirror({ mirror: _mirror, ...source }: StoredSource): SessionSource {
   return source;
+}
+
+export function isFinalLandingState(state: LandingState): boolean {
+  return state === "landed" || state === "ready" || state === "stopped";
 }

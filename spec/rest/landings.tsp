@@ -273,6 +273,7 @@ model Landing {
 
   /** The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none. */
   findings?: LandingFinding[];
+
   /** The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair. */
   discardId?: DiscardId;
 
@@ -281,7 +282,6 @@ model Landing {
 
   /** True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none. */
   lacksFixCommand?: boolean;
-
 
   /** Page of its pull request. */
   pullRequestUrl?: string;
@@ -418,9 +418,8 @@ interface Landings {
   /**
    * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
    * Its `blocking` findings are dismissed. It requires the same permissions as a new landing.
-   * Fails with `INVALID_STATE` unless the landing is held.
-   * It requires the same permissions as a new landing. Fails with `INVALID_STATE` unless the landing is held, or if conflicts are resolved
-   * only in part.
+   *
+   * Fails with `INVALID_STATE` unless the landing is held, or if conflicts are resolved only in part.
    */
   @post
   @route("/sessions/{sessionId}/landings/{landingId}/approve")

@@ -11,6 +11,7 @@ import { gitProblem } from "../../sessions/git/git-version.ts";
 import type { Intervention } from "../../sessions/runtime/session-projection.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
+import { isFinalLandingState } from "../../sessions/session-record.ts";
 import { checkCommitMessage } from "../deliveries/commits-operations.ts";
 import { orElse } from "../failures.ts";
 import { agreementNeeded } from "../pull-requests/host-access/own-login.ts";
@@ -149,7 +150,7 @@ export class Landings {
   /** Stops the landing of a session in which somebody else has acted. If that fails, it is held once it finds other files. */
   interrupt({ record: { landing }, log: { tenantId } }: SessionRuntime, cause: Intervention): void {
     const { store, logger } = this.#parts;
-    if (landing === null || hasEnded(landing.state)) return;
+    if (landing === null || isFinalLandingState(landing.state)) return;
     if (cause.type === "turn_started" && (cause.startedBy === "agent" || cause.clientTurnId?.startsWith(`${landing.id}.`))) return;
     store
       .apply(

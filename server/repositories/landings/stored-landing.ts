@@ -15,6 +15,7 @@ import { omitUndefined } from "../../core/util/objects.ts";
 import { isoTime } from "../../core/util/text.ts";
 import type { Requester } from "../../sessions/api/background/member-call.ts";
 import { commitSubject } from "../../sessions/git/store-queries.ts";
+import { isFinalLandingState } from "../../sessions/session-record.ts";
 import type { Tip } from "../branch/branch-tips.ts";
 import type { TestSettings } from "../test-runs/test-settings.ts";
 
@@ -179,8 +180,8 @@ export function checkLandingOptions(options: Partial<LandingRequest>, path = "")
   if (unused !== undefined) throw invalidField(`${path}/${unused}`, "is only allowed for a pull request");
 }
 
-export function hasEnded(state: Phase | LandingState): boolean {
-  return state === "landed" || state === "ready" || state === "stopped";
+export function hasEnded(phase: Phase): boolean {
+  return isFinalLandingState(STATES[phase]);
 }
 
 /** Returns the key of the queue. A folder and its server have separate branches of the same name. */

@@ -7,10 +7,10 @@ import { memberCall } from "../../sessions/api/background/member-call.ts";
 import { costOf } from "../../sessions/api/background/turn-outcome.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { stopTurns } from "../../sessions/runtime/stop-turns.ts";
+import { isFinalLandingState } from "../../sessions/session-record.ts";
 import { lastingFailure } from "../jobs/job-failure.ts";
 import { COMMAND_JOB, SHORT_JOB, TURN_JOB } from "../jobs/job-kinds.ts";
 import { announcer, runWhile } from "../jobs/job-parts.ts";
-import { hasEnded } from "../landings/stored-landing.ts";
 import { onTestWorker } from "../test-runs/test-worker.ts";
 import { ANNOUNCE_JOB, ASK_JOB, FIX_JOB, type StepInput, TEST_JOB } from "./review-store.ts";
 import { fixPrompt } from "./review-texts.ts";
@@ -193,7 +193,7 @@ async function checkAutomaticFix(
   if (isInfluenced(review)) {
     throw new GatewayError("INVALID_STATE", "The findings were not sent, because somebody else has directed the reviewer.");
   }
-  if (author.record.landing !== null && !hasEnded(author.record.landing.state)) {
+  if (author.record.landing !== null && !isFinalLandingState(author.record.landing.state)) {
     throw new GatewayError("INVALID_STATE", "The findings were not sent, because the work is approved and landing.");
   }
   if (review.allowance.cost !== undefined) (await sessions.catalogues.of(tenantId)).checkPrice(author.record.agentType, "/maxCost");

@@ -4899,9 +4899,8 @@ export class LandingsRest {
   /**
    * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
    * Its `blocking` findings are dismissed. It requires the same permissions as a new landing.
-   * Fails with `INVALID_STATE` unless the landing is held.
-   * It requires the same permissions as a new landing. Fails with `INVALID_STATE` unless the landing is held, or if conflicts are resolved
-   * only in part.
+   *
+   * Fails with `INVALID_STATE` unless the landing is held, or if conflicts are resolved only in part.
    *
    * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve`.
    */

@@ -64,9 +64,7 @@ public final class LandingsService {
   /**
    * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
    * Its {@code blocking} findings are dismissed. It requires the same permissions as a new landing.
-   * Fails with {@code INVALID_STATE} unless the landing is held.
-   * It requires the same permissions as a new landing. Fails with {@code INVALID_STATE} unless the landing is held, or if conflicts are resolved
-   * only in part.
+   * <p>Fails with {@code INVALID_STATE} unless the landing is held, or if conflicts are resolved only in part.
    * <p><code>POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve</code>. Requires {@code session:write} and {@code session:read}.
    */
   public Landing approve(String sessionId, String landingId, LandingApproval body, CallOption... options) {
