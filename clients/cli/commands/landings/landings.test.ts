@@ -80,7 +80,7 @@ test("land shows an unread repair, and needs its confirmation without a terminal
   const create = vi.fn().mockRejectedValue(new GatewayError({ code: "CONFLICT", message: "Unread.", details }));
   const patch = vi.fn(async () => ({ body: new Response("+cheat()") }));
   const result = await run("land", "aaaa", { landings: { create }, sessionChanges: { patch } });
-  expect(result).toMatchObject({ exitCode: 2, errors: expect.stringMatching(/\+cheat\(\).*--confirm-unread 22/s) });
+  expect(result).toMatchObject({ exitCode: 1, errors: expect.stringMatching(/\+cheat\(\).*--confirm-unread 22/s) });
   expect([patch.mock.calls, create.mock.calls.length]).toEqual([[[{ sessionId: "aaaa", from: "11", to: "22" }]], 1]);
 });
 
