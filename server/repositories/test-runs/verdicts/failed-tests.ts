@@ -36,12 +36,27 @@ const ASSERTIONS: readonly RegExp[] = [
   /^assertion .*failed|^note: test did not panic|^called `Result::unwrap_err/,
   // Testing Library and supertest throw plain errors.
   /^(?:\w*Error: |error: ['"`])?(?:Unable to find (?:an? |role=)|Found multiple elements |Found a label with the text)/,
-  /^(?:Error: |error: ['"`])?expected (?:\d{3} "[^"]*", got \d|".+" (?:header field|of "|matching )|.* response body, got |body .* to match )/,
+  /^(?:Error: |error: ['"`])?Timed out in waitForElementToBeRemoved|^(?:at |❯ )?Test\._assert(?:Body|Header|Status)/,
+  // insta and expect-test
+  /^snapshot assertion for .* failed|^error: expect test failed/,
 ];
-const MISMATCH = /^Error: Snapshot .* mismatched/;
-/** Reports of Jest, Node.js, syrupy and go-snaps. */
-const NEW_SNAPSHOT =
-  /^New snapshot was not written|Cannot read snapshot file|Snapshot '.*' (?:not found in|does not exist)|\d: snapshot not found$/;
+/** Reports of a snapshot that is not stored, by tool. Each pattern reads a whole report, without its quoted lines. */
+const NEW_SNAPSHOTS: Readonly<Record<string, RegExp>> = {
+  jest: /^New snapshot was not written/m,
+  // These three report a mismatch, without an expected value.
+  vitest: /^Error: Snapshot .* mismatched(?![\s\S]*^(?:- )?Expected\b)/m,
+  insta: /^\+new results\n─+┬─+\n(?:(?:\d+ )?│\+.*\n)*─+┴/m,
+  "expect-test": /^Expect:\n----\n\n----$/m,
+  node: /Cannot read snapshot file|Snapshot '.*' not found in/,
+  ava: /^No snapshot available/m,
+  syrupy: /Snapshot '.*' does not exist/,
+  "inline-snapshot": /your snapshot is missing a value/,
+  "pytest-snapshot": /snapshot .* doesn't exist\. \(run pytest/,
+  "pytest-regressions": /File not found in data directory, created/,
+  "go-snaps": /\d: snapshot not found$/m,
+  cupaloy: /\d: snapshot created for test /,
+  goldie: /\d: Golden fixture not found/,
+};
 /** Crashes that an assertion such as `doesNotThrow`, or a `recover`, may only have caught. */
 const CRASH = /Cannot (?:read|set|destructure) prop|is not iterable|before initialization|'NoneType' object|runtime error: /;
 /** Assertions that have caught an unexpected error, or were called wrongly. */
@@ -101,11 +116,10 @@ export function originOf(lines: readonly string[]): string | undefined {
   return frames(PYTHON_FRAME).at(-1) ?? frames(FRAME)[0];
 }
 
-/** Whether a test has failed because its snapshot is not stored yet. With `CI` set, runners write none. */
+/** Whether a test has failed because its snapshot is not stored yet. With `CI` set, most tools write none. */
 export function lacksSnapshot(lines: readonly string[]): boolean {
-  // Vitest reports it as a mismatch, without a difference.
-  const isEmptyMismatch = lines.some((line) => MISMATCH.test(line)) && !lines.some((line) => /^(?:- )?Expected\b/.test(line));
-  return isEmptyMismatch || lines.some((line) => NEW_SNAPSHOT.test(line) && !QUOTED.test(line));
+  const report = lines.filter((line) => !QUOTED.test(line)).join("\n");
+  return Object.values(NEW_SNAPSHOTS).some((pattern) => pattern.test(report));
 }
 
 /** Whether a report is that of a failed assertion. @param source of the test file */

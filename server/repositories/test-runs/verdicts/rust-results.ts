@@ -6,13 +6,23 @@ const OWN_PACKAGE = /^ *Compiling ([\w-]+) v\S+ \(\./gm;
 const STANDARD = new Set(["std", "core", "alloc"]);
 /** Names that need no import. */
 const PRELUDE = /^(?:std|core|Vec|String|Box|Some|Ok|Err|str|char|[iuf](?:\d+|size))$/;
+const TAB_WIDTH = 4;
+const WIDE = /[\p{Emoji_Presentation}\p{sc=Han}\p{sc=Hangul}\u3000-\u30ff\uff01-\uff60]/u;
 const STRING = /"(?:\\.|[^"\\])*"/g;
 
 /** Returns the offset in the source at which a line of the output reports a panic; undefined for other lines. */
 export function panicOffset(line: string, source: string): number | undefined {
   const [, row, column] = PANIC.exec(line) ?? [];
   if (row === undefined) return undefined;
-  return source.split("\n", Number(row) - 1).reduce((offset, text) => offset + text.length + 1, Number(column) - 1);
+  let offset = source.split("\n", Number(row) - 1).reduce((sum, text) => sum + text.length + 1, 0);
+  // The compiler counts columns as a terminal shows them.
+  let width = Number(column) - 1;
+  for (const character of source.slice(offset)) {
+    if (width <= 0) break;
+    width -= character === "\t" ? TAB_WIDTH : WIDE.test(character) ? 2 : /\p{Mn}/u.test(character) ? 0 : 1;
+    offset += character.length;
+  }
+  return offset;
 }
 
 /** Whether `unwrap`, `expect` or `?` has failed on a value of the tested code. @param output of the whole run */
@@ -25,7 +35,7 @@ export function unwrapsCode(report: readonly string[], source: string, output: s
   return places.length > 0 && places.every((offset) => isOfCode(chainBefore(source, offset)));
 }
 
-/** Returns a function that checks whether an expression uses the project's crates, their imported names, or variables with their results. */
+/** Returns a check whether an expression uses the project's crates, their imported names, or variables and helpers with their results. */
 function codeMatcher(source: string, output: string): (expression: string) => boolean {
   const wordsOf = (text: string) => text.replace(STRING, "").match(/(?<![\w.])\w+/g) ?? [];
   const imports = [...source.matchAll(/^\s*use (\w+)([^;]*);/gm)].map(([, crate = "", rest = ""]) => ({ crate, rest }));
@@ -42,6 +52,7 @@ function codeMatcher(source: string, output: string): (expression: string) => bo
     const isFromGlob = hasGlob && called !== undefined && !others.has(called) && !PRELUDE.test(called) && !source.includes(`fn ${called}`);
     return isFromGlob || wordsOf(expression).some((word) => names.has(word));
   };
+  for (const [, name = "", type = ""] of source.matchAll(/\bfn (\w+)[^{]*->([^{]*)\{/g)) if (isOfCode(type)) names.add(name);
   for (const [, name = "", value = ""] of source.matchAll(/\blet (?:mut )?(\w+)[^=;]*=([^;]*);/g)) if (isOfCode(value)) names.add(name);
   return isOfCode;
 }

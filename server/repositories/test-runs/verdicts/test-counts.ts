@@ -21,15 +21,18 @@ export function hasRunTests(output: string): boolean {
   return countTests(output, [COUNTS.passed, COUNTS.failed]) > 0;
 }
 
-/** Returns the number of tests that have passed; for Go, that of the packages. 0 for an unknown runner. */
+/** Returns the number of tests that have passed; for Go without `-v`, that of the packages. 0 for an unknown runner. */
 export function passedTests(output: string): number {
   return countTests(output, [COUNTS.passed]);
 }
 
 function countTests(output: string, patterns: readonly RegExp[]): number {
-  const lines = outputLines(output)
-    .map(messageOf)
-    .filter((line) => !WITHOUT_TESTS.test(line));
+  const all = outputLines(output).map(messageOf);
+  // Go reports a package as `ok` even if it has skipped all tests. Only a verbose run lists them.
+  const isVerbose = all.some((line) => line.startsWith("=== RUN "));
+  const lines = all
+    .filter((line) => !WITHOUT_TESTS.test(line) && !(isVerbose && line.startsWith("ok  \t")))
+    .map((line) => (line.startsWith("--- PASS: ") ? "1 passed" : line));
   const unreal = lines.filter((line) => EMPTY_FILE.test(line)).length + total(lines, INCLUDED_SKIPS);
   return Math.max(0, patterns.reduce((sum, pattern) => sum + total(lines, pattern), 0) - unreal);
 }

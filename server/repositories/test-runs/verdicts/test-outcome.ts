@@ -108,7 +108,7 @@ export function judgeAddedTest(test: AddedTest): AddedTestResult {
   }
 
   // The runner is unknown, so only its counts and the added lines remain.
-  const lack = lackOf(added, source);
+  const lack = lacksSnapshot(added) ? broken(NO_SNAPSHOT) : lackOf(added, source);
   if (lack !== undefined) return { ...lack, output };
   if (hasMore(COUNTS.failed) || (withoutTest.hasPassed && total(earlier, COUNTS.passed) === 0)) {
     const isMentioned = added.some((line) => !/^(?:[✔✓]|ok )/.test(line) && [test.path, ...names].some((name) => line.includes(name)));
