@@ -19,6 +19,19 @@ const LEAD =
 /** A command without variables, quotes, pipes or other syntax of the shell, which would have another meaning elsewhere. */
 const PLAIN = /^[\w ./:=,@-]+$/;
 const MAX_LINE_LENGTH = 300;
+const WORKING_DIRECTORY = /working-directory: ["']?(?:\.\/)?([^\s"']*?)\/?["']?(?:\s|$)/;
+
+/** Divides a CI file by the folders in which its steps run. A step inherits the folder of its job, and a job that of the file. */
+export function stepsByFolder(workflow: string): { folder: string; text: string }[] {
+  const folderOf = (text: string) => WORKING_DIRECTORY.exec(text)?.[1]?.replace(/^\.$/, "");
+  const indent = /^jobs:\s*\n( +)/m.exec(workflow)?.[1];
+  const [head = "", body = ""] = indent === undefined ? ["", workflow] : workflow.split(/^jobs:/m);
+  const jobs = indent === undefined ? [body] : body.split(new RegExp(`^(?=${indent}\\w)`, "m"));
+  return jobs.flatMap((job) => {
+    const [start = "", ...steps] = job.split(/^(?= *- [\w-]+:)/m);
+    return [start, ...steps].map((text) => ({ folder: folderOf(text) ?? folderOf(start) ?? folderOf(head) ?? "", text }));
+  });
+}
 
 /**
  * Returns the plain commands of some CI files, and of the files of tox, pre-commit and make if they call these.
@@ -52,7 +65,9 @@ function commandsIn(text: string): string[] {
   const lines = text.split(/\r?\n|&&/).filter((line) => line.length <= MAX_LINE_LENGTH);
   return lines.flatMap((line) => {
     const command = line
+      .replace(/(?<=run: )(["'])(.*)\1$/, "$2")
       .replace(LEAD, "")
+      .replace(/^nr /, "npm run ")
       .replace(/ #.*| \{posargs[^}]*\}/, "")
       .trim();
     // A reusable workflow gets the names of scripts as a list.

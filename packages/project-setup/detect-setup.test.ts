@@ -43,6 +43,7 @@ test.each<[string, Record<string, string | object>, (string | undefined)[]]>([
   ["Pipfile Pipfile.lock tests/__init__.py", {}, ["pipenv sync --dev", undefined, "pipenv run python -m unittest"]],
   ["requirements.txt setup.py tests/conftest.py", {}, [`${VENV} -r requirements.txt -e .`, undefined, ".venv/bin/python -m pytest"]],
   ["requirements.txt", { "pyproject.toml": "[project]\n[tool.uv]" }, [`${VENV} -r requirements.txt -e .`]],
+  ["setup.py", { "tests/requirements.txt": "pytest" }, [`${VENV} -r tests/requirements.txt -e .`, undefined, ".venv/bin/python -m pytest"]],
   ["Cargo.toml Cargo.lock src/main.rs", {}, ["cargo fetch --locked", "cargo run", "cargo test"]],
   ["go.mod cmd/server/main.go docs/requirements.txt", {}, ["go mod download", "go run ./cmd/server", "go test ./..."]],
   ["Gemfile .rspec bin/rails", {}, ["bundle install", "bin/rails server", "bundle exec rspec"]],
@@ -81,6 +82,17 @@ test.each<[string, Record<string, string | object>, string, string | undefined]>
     "pnpm run test && pnpm run types",
     "pnpm install --lockfile-only",
   ],
+  [
+    "pnpm-lock.yaml pnpm-workspace.yaml",
+    {
+      "package.json": { scripts: { test: "x", types: "x" }, devDependencies: { eslint: "1" } },
+      "a/package.json": { scripts: { format: "x" } },
+      "b/package.json": { scripts: { format: "x" } },
+      [CI]: `jobs:\n  one:\n    defaults:\n      run:\n        working-directory: b\n${runs("eslint lib")}  two:\n${runs("eslint src\n        working-directory: ./a", "'nr types'")}`,
+    },
+    "pnpm run test &&\npnpm run types &&\n(cd a && pnpm eslint src) &&\n(cd b && pnpm eslint lib)",
+    "pnpm install --lockfile-only &&\n(cd a && pnpm run format) &&\n(cd b && pnpm run format)",
+  ],
   ["yarn.lock", { "package.json": APP }, "yarn run test", "yarn install"],
   ["yarn.lock .yarnrc.yml", { "package.json": APP }, "yarn run test", "yarn install --mode update-lockfile"],
   [
@@ -92,7 +104,7 @@ test.each<[string, Record<string, string | object>, string, string | undefined]>
       [CI]: runs("uv run tox run", "uv run pre-commit run"),
     },
     "uv run python -m pytest && uv run --group typing mypy src && uv run ruff check --no-fix && uv run ruff format --check",
-    "uv lock && uv run ruff format",
+    "uv lock && uv run ruff check --fix-only && uv run ruff format",
   ],
   [
     "poetry.lock pytest.ini",

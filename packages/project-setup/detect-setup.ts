@@ -1,5 +1,5 @@
 import { shellWord } from "../text-files/shell-words.ts";
-import { CI_PATH, ciCommands } from "./ci-commands.ts";
+import { CI_PATH, ciCommands, stepsByFolder } from "./ci-commands.ts";
 import { type Commands, ECOSYSTEMS, MANIFESTS, MARKERS, makeCommands, type ProjectFolder, type Tools } from "./ecosystems.ts";
 
 /** Commands for the shell, to be run at the top of a repository. */
@@ -65,7 +65,8 @@ export function detectSetup(files: ReadonlyMap<string, string>, tools: Tools = {
     const own = projects.filter((project) => project.path === path);
     return { path, commands: combined([...new Set([...atTop, ...own.map((project) => project.root ?? project)])], own, own) };
   });
-  const commands = combined(installed, [...installed, ...members], [...installed, ...untested]);
+  const checked = members.filter(({ check }) => check !== undefined).slice(0, MAX_INSTALLED);
+  const commands = combined(installed, [...installed, ...members], [...installed, ...untested], checked);
   return { commands, packages: packages.filter((each) => JSON.stringify(each.commands) !== JSON.stringify(commands)) };
 }
 
@@ -73,23 +74,17 @@ export function detectSetup(files: ReadonlyMap<string, string>, tools: Tools = {
 function projectsIn(files: ReadonlyMap<string, string>, tools: Tools): Project[] {
   const paths = new Set([...files.keys()].map((path) => path.slice(0, Math.max(0, path.lastIndexOf("/")))));
   const depthOf = (path: string) => (path === "" ? 0 : path.split("/").length);
-  const workflows = [...files].flatMap(([path, text]) =>
-    CI_PATH.test(path) ? { text, folders: new Set(text.match(/(?<=working-directory: ["']?(?:\.\/)?)\w[\w./-]*\b/g)) } : [],
+  const ciSteps = Map.groupBy(
+    [...files].flatMap(([path, text]) => (CI_PATH.test(path) ? stepsByFolder(text) : [])),
+    ({ folder }) => folder,
   );
   const folders = [...paths]
     .sort()
     .sort((one, other) => depthOf(one) - depthOf(other))
     .map((path): ProjectFolder => {
       const text = (name: string) => files.get(path === "" ? name : `${path}/${name}`);
-      const own = path === "" ? workflows : workflows.filter(({ folders }) => folders.has(path));
-      return {
-        path,
-        text,
-        ci: ciCommands(
-          own.map((workflow) => workflow.text),
-          text,
-        ),
-      };
+      const own = (ciSteps.get(path) ?? []).map((step) => step.text);
+      return { path, text, ci: ciCommands(own, text) };
     });
   const roots = ECOSYSTEMS.map(() => new Map<ProjectFolder, Project>());
   return folders.flatMap((folder) => {
@@ -111,15 +106,16 @@ function isBelow(folder: ProjectFolder, outer: ProjectFolder): boolean {
   return outer.path === "" || folder.path.startsWith(`${outer.path}/`);
 }
 
-function combined(installed: readonly Project[], started: readonly Project[], tested: readonly Project[]): DetectedCommands {
+/** @param checked members of a workspace that CI checks in their own folders */
+function combined(installed: readonly Project[], started: readonly Project[], tested: readonly Project[], checked: readonly Project[] = []): DetectedCommands {
   const application = started.filter(({ run }) => run !== undefined).slice(0, 1);
   const tests = steps(tested, "test");
   const commands = {
     setupCommand: chain(steps(installed, "install")),
     runCommand: chain(steps(application, "run")),
     // The checks come last, because they may need a build, and a review that runs a single test file drops the later steps.
-    testCommand: chain(tests.length === 0 ? [] : [...tests, ...steps(tested, "check")]),
-    fixCommand: chain(steps(installed, "fix")),
+    testCommand: chain(tests.length === 0 ? [] : [...tests, ...steps([...new Set([...tested, ...checked])], "check")]),
+    fixCommand: chain(steps([...installed, ...checked], "fix")),
   };
   return Object.fromEntries(Object.entries(commands).filter(([, command]) => command !== ""));
 }

@@ -47,7 +47,8 @@ const NODE_LOCKS = {
   "npm-shrinkwrap.json": "npm",
 };
 const DEVELOPMENT_REQUIREMENTS = ["requirements-dev.txt", "requirements_dev.txt", "dev-requirements.txt", "requirements-test.txt"];
-const REQUIREMENTS = ["requirements.txt", ...DEVELOPMENT_REQUIREMENTS];
+const OWN_REQUIREMENTS = ["requirements.txt", ...DEVELOPMENT_REQUIREMENTS];
+const REQUIREMENTS = [...OWN_REQUIREMENTS, "tests/requirements.txt", "test/requirements.txt"];
 const PYTHON_MANIFESTS = ["pyproject.toml", "setup.py", "Pipfile", ...REQUIREMENTS];
 const GRADLE_BUILDS = ["build.gradle", "build.gradle.kts"];
 const GRADLE_SETTINGS = ["settings.gradle", "settings.gradle.kts"];
@@ -95,11 +96,12 @@ const node: Ecosystem = {
     const isWorkspace = isNodeWorkspace(folder);
     const packages = Object.keys({ ...fieldsOf(dependencies), ...fieldsOf(devDependencies) });
     const needsInstall = isWorkspace || packages.length > 0;
+    const programs = [...packages, ...Object.keys(fieldsOf(jsonOf(root, "package.json")["devDependencies"]))];
     const checks = folder.ci.map((command) => {
       const script = /^(?:npm|pnpm|yarn|bun)(?: run| -s| --silent)* ([\w:-]+)$/.exec(command)?.[1] ?? "";
       if (CHECK_SCRIPT.test(script) && isDefined(script)) return runOf(script);
       const call = command.replace(/^(?:pnpm|yarn|bunx) /, "");
-      const isChecker = Object.entries(NODE_CHECKERS).some(([program, from]) => call.split(" ")[0] === program && packages.includes(from));
+      const isChecker = Object.entries(NODE_CHECKERS).some(([program, from]) => call.split(" ")[0] === program && programs.includes(from));
       return isChecker ? `${{ npm: "npx", bun: "bunx" }[name] ?? name} ${call}` : undefined;
     });
     const formatters = ["format:write", "format:fix", "prettier:write", "prettier:fix", "format", "fmt"];
@@ -111,7 +113,7 @@ const node: Ecosystem = {
       run: runOf("dev", "develop", "start:dev", "start", "serve"),
       test: runOf("test", "test:unit") ?? (isWorkspace ? testAll : undefined),
       check: all(...checks),
-      fix: all(lock, generator, runOf(...writing)),
+      fix: all(folder === root && lock, generator, runOf(...writing)),
     };
   },
 };
@@ -152,7 +154,7 @@ const POETRY_LOCK = "(poetry lock --no-update || poetry lock)";
 
 const python: Ecosystem = {
   isProject: (folder) =>
-    has(folder, "setup.py", "Pipfile", "uv.lock", ...REQUIREMENTS) || pyprojectHas(folder, "[project]", "[tool.poetry", "[tool.uv"),
+    has(folder, "setup.py", "Pipfile", "uv.lock", ...OWN_REQUIREMENTS) || pyprojectHas(folder, "[project]", "[tool.poetry", "[tool.uv"),
   includes: (root, member) => pyprojectHas(root, "[tool.uv.workspace]") && !has(member, "uv.lock"),
   commands(folder, root, tools) {
     const [install, prefix] = pythonManager(root) ?? [pipInstall(root, tools), ".venv/bin/"];
@@ -169,7 +171,8 @@ const python: Ecosystem = {
       run: first(folder, { "manage.py": `${prefix}python manage.py runserver` }),
       test: test && `${prefix}python ${test}`,
       check: all(call(types), call(linter?.replace(/^ruff check(?!.*fix)/, "$& --no-fix")), call(format)),
-      fix: all(first(folder, locks), call(format?.replace(/ --(?:check|diff)\b/g, ""))),
+      // The linter also sorts imports.
+      fix: all(first(folder, locks), linter?.startsWith("ruff") && call("ruff check --fix-only"), call(format?.replace(/ --(?:check|diff)\b/g, ""))),
     };
   },
 };
