@@ -107,7 +107,12 @@ function isBelow(folder: ProjectFolder, outer: ProjectFolder): boolean {
 }
 
 /** @param checked members of a workspace that CI checks in their own folders */
-function combined(installed: readonly Project[], started: readonly Project[], tested: readonly Project[], checked: readonly Project[] = []): DetectedCommands {
+function combined(
+  installed: readonly Project[],
+  started: readonly Project[],
+  tested: readonly Project[],
+  checked: readonly Project[] = [],
+): DetectedCommands {
   const application = started.filter(({ run }) => run !== undefined).slice(0, 1);
   const tests = steps(tested, "test");
   const commands = {

@@ -172,7 +172,11 @@ const python: Ecosystem = {
       test: test && `${prefix}python ${test}`,
       check: all(call(types), call(linter?.replace(/^ruff check(?!.*fix)/, "$& --no-fix")), call(format)),
       // The linter also sorts imports.
-      fix: all(first(folder, locks), linter?.startsWith("ruff") && call("ruff check --fix-only"), call(format?.replace(/ --(?:check|diff)\b/g, ""))),
+      fix: all(
+        first(folder, locks),
+        linter?.startsWith("ruff") && call("ruff check --fix-only"),
+        call(format?.replace(/ --(?:check|diff)\b/g, "")),
+      ),
     };
   },
 };

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { explainedText, MARKER_SIZE } from "./explained-text.ts";
-import { renamedDeclarations, renamesInFile } from "./renames.ts";
+import { type Rename, renamedDeclarations, renamesInFile } from "./renames.ts";
 
 function conflict(ours: string, theirs: string, ancestor = ""): string {
   const [start, middle, divider, end] = [..."<|=>"].map((sign) => sign.repeat(MARKER_SIZE));
@@ -11,6 +11,8 @@ function conflict(ours: string, theirs: string, ancestor = ""): string {
 const js = (name: string) => `test("${name}", () => {\n  check(${name});\n});\n`;
 const python = (name: string) => `def test_${name}():\n    x = ${name}()\n    assert x\n`;
 const rust = (name: string) => `#[test]\nfn ${name}() {\n    check();\n}\n`;
+const check = (name: string) => `  ok = ${name}()\n  assert ok\n`;
+const FIELDS = conflict("\ta  int\n\tbb int\n", "\ta     int\n\tthird int\n", "\ta int\n");
 const JSON_LIST = conflict('  "a": 1,\n  "c": 3\n', '  "a": 1,\n  "b": 2\n', '  "a": 1\n');
 const IMPORTS = conflict("import { a, b, d } from 'x';\n", "import { a, c } from 'x';\n", "import { a } from 'x';\n");
 const NEIGHBOURS = conflict("a = 2\nb = 1\n", "a = 1\nb = 2\n", "a = 1\nb = 1\n");
@@ -27,6 +29,8 @@ test.for<[string, string, string]>([
   ["edits of two words of a line", conflict("f(2, 1)\n", "f(1, 3)\n", "f(1, 1)\n"), "f(2, 3)\n"],
   ["a deletion beside an insertion", conflict("", "old\nnew\n", "old\n"), "new\n"],
   ["a check before a return", conflict("  return 1;\n", "  check();\n"), "  check();\n  return 1;\n"],
+  ["two checks of one variable", conflict(check("a"), check("b")), check("a") + check("b")],
+  ["fields that are aligned anew", FIELDS, "\ta     int\n\tthird int\n\tbb    int\n"],
   ["a heading that looks like a marker", conflict("Changes\n=======\n", "Text\n"), "Text\nChanges\n=======\n"],
   ["a file without a last line feed", conflict("a\n", "b\n"), "a\nb"],
 ])("the two sides explain %s", ([, merged, repaired]) => {
@@ -52,6 +56,11 @@ test.for<[string, string, string]>([
   ["a check behind a return", conflict("  return 1;\n", "  check();\n"), "  return 1;\n  check();\n"],
   ["a second definition", conflict("def a():\n    b()\n", "def a():\n    c()\n"), "def a():\n    b()\ndef a():\n    c()\n"],
   ["a second value of a key", conflict('"a": 1,\n', '"a": 2,\n'), '"a": 1,\n"a": 2,\n'],
+  ["an assertion that two checks share", conflict(check("a"), check("b")), `  ok = a()\n${check("b")}`],
+  ["mixed statements", conflict("lock()\nunlock()\n", "wait()\n"), "lock()\nwait()\nunlock()\n"],
+  ["a value that overwrites the other side's", conflict("n = 10\n", "n = 1000\n"), "n = 10\nn = 1000\n"],
+  ["a blank line in a continued one", conflict("  a \\\n", "  b \\\n"), "  a \\\n\n  b \\\n"],
+  ["other spaces, if no side has aligned anew", conflict("a b\n", "c d\n"), "a b\nc   d\n"],
   ["a new comma", conflict("a = 1\n", "b = 2\n"), "a = 1,\nb = 2\n"],
 ])("the two sides do not explain %s", ([, merged, repaired]) => {
   expect(explainedText(`start\n${merged}`, `start\n${repaired}`)).not.toBe(`start\n${repaired}`);
@@ -75,17 +84,23 @@ test.for<[string, string, string[][]]>([
   ['it("adds", () => {\n', 'xit("adds", () => {\n', []],
   ["return true;\n", "return false;\n", []],
 ])("%j to %j renames %j", ([before, after, expected]) => {
-  expect(renamedDeclarations(before, after)).toEqual(expected);
+  expect(renamedDeclarations(before, after).map(({ from, to }) => [from, to])).toEqual(expected);
 });
 
-test.for<[string, string, string, boolean]>([
+test.for<[string, string, string, boolean, Rename["of"]?]>([
   ["follow a rename", 'test("fee", fee)\n', 'test("fee", price)\n', true],
   ["undo a rename", "price()\n", "fee()\n", false],
   ["rename what the renaming side has kept", "other.fee\n", "other.price\n", false],
   ["take a name that is in use", "equal(fee, price)\n", "equal(price, price)\n", false],
-])("a repair may %s: %j to %j is %j", ([, merged, repaired, isAllowed]) => {
-  const renamesOf = renamesInFile([{ renames: new Map([["fee", "price"]]), own: "other.fee\n", other: merged.replace(/^price/, "") }]);
-  expect(explainedText(merged, repaired, renamesOf) === repaired).toBe(isAllowed);
+  ["follow half of a rename", "fee = 1\nreturn fee\n", "price = 1\nreturn fee\n", false],
+  ["change a value", 'kind = "fee"\n', 'kind = "price"\n', false],
+  ["follow a member", "order.fee\n", "order.price\n", true, "inner declaration"],
+  ["follow a local name of another file", "fee(order)\n", "price(order)\n", false, "inner declaration"],
+  ["follow a module", "import fee\nfee.of(order)\n", "import price\nprice.of(order)\n", true, "path"],
+  ["change a value like a file", 'get("/fee")\n', 'get("/price")\n', false, "path"],
+])("a repair may %s: %j to %j is %j", ([, merged, repaired, isAllowed, of = "outer declaration"]) => {
+  const side = { renames: [{ from: "fee", to: "price", of }], own: "other.fee\n", other: merged.replace(/^price/, "") };
+  expect(explainedText(merged, repaired, renamesInFile([side], repaired)) === repaired).toBe(isAllowed);
 });
 
 test("keeping both sides is always explained, and no other character is ever added, changed or removed", () => {

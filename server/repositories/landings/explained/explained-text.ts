@@ -1,7 +1,7 @@
 /* The rule "explained by the two sides" for one file. Texts have one character for each byte. Pure. */
 import { anyOf, linesOf } from "./insertions.ts";
 import { followedIn, type RenamesOfLine, renamed } from "./renames.ts";
-import { type Conflict, resolutionsOf } from "./resolutions.ts";
+import { alignedResolutionsOf, type Conflict, resolutionsOf } from "./resolutions.ts";
 
 /** Length of the markers in a merged text. No ordinary line looks like one, as `=======` under a heading would. */
 export const MARKER_SIZE = 61;
@@ -33,7 +33,7 @@ export function explainedText(merged: string, repaired: string, renamesOf: Renam
       { ours: follow(ours), ancestor, theirs: follow(theirs) },
       { ours: renamed(ours, renamesOf), ancestor: renamed(ancestor, renamesOf), theirs: renamed(theirs, renamesOf) },
     ];
-    const matcher = anyOf(variants.map((variant) => resolutionsOf(variant)));
+    const matcher = anyOf(variants.flatMap((variant) => [resolutionsOf(variant), alignedResolutionsOf(variant)]));
     const found = startsOf(conflict, text, target).flatMap((at) => matcher(target, at).map((end) => ({ at, end })));
     const fitting = found.find(({ end }) => (next === "" ? end === target.length : target.startsWith(next, end))) ?? found[0];
     text += (fitting === undefined ? withMarkers(conflict) : target.slice(fitting.at, fitting.end)) + next;

@@ -43,6 +43,12 @@ test.for<[string, string, string, string]>([
   ["follows a renamed file", `echo 'import "./lib/fee.js";' > use.js`, "mv lib/fee.js lib/cost.js", "sed -i s/fee/cost/ use.js"],
   ["follows a renamed folder", "echo new > lib/new.js", "mv lib src", "true"],
   ["renumbers a migration", ...MIGRATIONS, "mv db/002_b.sql db/003_b.sql"],
+  [
+    "gives a migration a new predecessor",
+    "echo 'after 001_start' > db/002_b.sql",
+    MIGRATIONS[1],
+    "rm db/002_b.sql; echo 'after 002_c' > db/003_b.sql",
+  ],
 ])("a repair that %s is explained", async ([, work, base, repair]) => {
   expect(await unreadOf(work, base, repair)).toBeNull();
 });
@@ -50,6 +56,7 @@ test.for<[string, string, string, string]>([
 test.for<[string, string, string, string, string]>([
   ["adds code beside a resolution", ...TESTS, `${KEEP_TESTS}; sed -i '1i exit();' checks.js`, "checks.js +exit();"],
   ["adds code beside a rename", ...CALLER, "sed -i s/fee/price/ use.js; echo 'exit();' >> use.js", "use.js +exit();"],
+  ["wraps a renamed call", ...CALLER, "printf 'price(\\norder);\\n' > use.js", "use.js -price(order); +price( +order);"],
   ["drops a side", "echo a > new", "echo b > new", OURS, "new -<<<<<<< approved -======= -b ->>>>>>> base"],
   ["undoes the work", "sed -i s/5/6/ lib/fee.js", "touch new", "sed -i s/6/5/ lib/fee.js", "lib/fee.js -  return 6; +  return 5;"],
   ["writes a lock file", "true", "true", "echo a > yarn.lock", "yarn.lock +a"],
@@ -59,6 +66,14 @@ test.for<[string, string, string, string, string]>([
   ["keeps what the base has deleted", "echo b > db/001_start.sql", "rm db/001_start.sql", "true", "db/001_start.sql +b"],
   ["deletes what the base has edited", "rm db/001_start.sql", "echo b > db/001_start.sql", "rm db/*", "db/001_start.sql -b"],
   ["chooses a new name", "mv db/*.sql db/a", "mv db/*.sql db/b", "rm db/b", "db/a db/b db/001_start.sql +create table a; -create table a;"],
+  ["edits a renumbered migration", ...MIGRATIONS, "rm db/002_b.sql; echo x > db/003_b.sql", "db/003_b.sql -b +x"],
+  [
+    "swaps two migrations",
+    `${MIGRATIONS[0]}; touch db/003_d.sql`,
+    MIGRATIONS[1],
+    "mv db/002_b.sql db/004_b.sql",
+    "db/002_b.sql db/004_b.sql -b +b",
+  ],
   ["renumbers the base's migration", ...MIGRATIONS, "mv db/002_c.sql db/003_c.sql", "db/002_c.sql db/003_c.sql -c +c"],
 ])("of a repair that %s, a person reads only that", async ([, work, base, repair, expected]) => {
   expect(await unreadOf(work, base, repair)).toBe(expected);

@@ -10,17 +10,16 @@ import { mergeBase, resolveRevisions } from "../../../sessions/git/store-queries
 import { MAX_TEXT_BYTES } from "../../test-runs/checkpoint-diff.ts";
 import type { Unread } from "../stored-landing.ts";
 import { explainedText, hasConflict, MARKER_SIZE } from "./explained-text.ts";
-import { changedWords, renamedDeclarations, renamesInFile } from "./renames.ts";
+import { changedWords, type Rename, renamedDeclarations, renamesInFile } from "./renames.ts";
+import { newPredecessor, renumbered } from "./renumbering.ts";
 
 /** Maximum size of the files that are read at once. Files beyond it explain nothing. */
 const MAX_TOTAL_BYTES = 32 * 1024 * 1024;
-/** A path with a part that begins with a number, as that of a migration does. */
-const NUMBERED = /^((?:.*\/)?[a-z]?)(\d+)(.*)$/i;
 
 /** The changes of one side since the common ancestor. */
 interface Side {
   readonly changes: readonly TreeChange[];
-  readonly renames: Map<string, string>;
+  readonly renames: readonly Rename[];
 }
 
 /**
@@ -36,26 +35,30 @@ export async function unexplained(place: MergePlace, ours: string, theirs: strin
   if (changes.length === 0 && merged.conflicts.length === 0) return undefined;
   const ancestor = (await mergeBase(git, ours, theirs)) ?? EMPTY_TREE;
   const [work, base] = [await sideOf(git, ancestor, ours), await sideOf(git, ancestor, theirs)];
-  const moves = renumbered(changes, work, base);
-  for (const [from, to] of moves.flatMap(([old, moved]) => changedNames(old.path, moved.path))) base.renames.set(from, to);
+  const moves = renumbered(changes, work.changes, base.changes);
+  const numbers = moves.flatMap(([old, moved]) => changedNames(old.path, moved.path));
+  const oldPaths = new Map(moves.map(([old, moved]) => [moved.path, old.path]));
 
-  const entries: IndexEntry[] = moves.flat();
+  const entries: IndexEntry[] = moves.flatMap(([old, { bytes }]) => [old, { bytes, after: old.before }]);
   const stages = Map.groupBy(merged.stages, ({ bytes }) => decodePath(bytes));
   const open = new Set(merged.conflicts).difference(movedWithFolder(merged, [work, base]));
-  const edited = changes.filter(({ before, after }) => isRegular(before) && isRegular(after));
-  const names = edited.flatMap(({ path, before, after }) => [`${before?.id}`, `${after?.id}`, `${ours}:${path}`, `${theirs}:${path}`]);
+  const moved = moves.map(([{ before }, change]) => ({ ...change, before }));
+  const edited = [...changes, ...moved].filter(({ before, after }) => isRegular(before) && isRegular(after));
+  const sidesOf = (path: string) => [`${ours}:${oldPaths.get(path) ?? path}`, `${theirs}:${path}`];
+  const names = edited.flatMap(({ path, before, after }) => [`${before?.id}`, `${after?.id}`, ...sidesOf(path)]);
   const texts = await readBytes(git, names);
   for (const { path, bytes, before, after } of edited) {
     await yieldIfBusy();
     const [mergedText, repairedText] = [texts.get(`${before?.id}`), texts.get(`${after?.id}`)];
     if (before === null || after === null || mergedText === undefined || repairedText === undefined) continue;
     if (open.has(path) && !(hasConflict(mergedText) && agreeOnFile(stages.get(path) ?? []))) continue;
-    const [own = "", other = ""] = [texts.get(`${ours}:${path}`), texts.get(`${theirs}:${path}`)];
-    const renamesOf = renamesInFile([
+    const [own = "", other = ""] = sidesOf(path).map((name) => texts.get(name));
+    const predecessor = oldPaths.has(path) ? newPredecessor(path, own, base.changes) : [];
+    const sides = [
       { renames: work.renames, own, other },
-      { renames: base.renames, own: other, other: own },
-    ]);
-    const text = explainedText(mergedText, repairedText, renamesOf);
+      { renames: [...base.renames, ...numbers, ...predecessor], own: other, other: own },
+    ];
+    const text = explainedText(mergedText, repairedText, renamesInFile(sides, repairedText));
     if (text === mergedText) continue;
     const id = text === repairedText ? after.id : await git.text(["hash-object", "-w", "--stdin"], { input: Buffer.from(text, "latin1") });
     entries.push({ bytes, after: { mode: before.mode, id } });
@@ -85,35 +88,17 @@ async function sideOf(git: Git, ancestor: string, commit: string): Promise<Side>
   const files = (await changedFiles(git, ancestor, commit)).filter(({ change }) => change === "modified" || change === "renamed");
   const versions = files.map(({ path, oldPath = path }) => [`${byPath.get(oldPath)?.before?.id}`, `${byPath.get(path)?.after?.id}`]);
   const texts = await readBytes(git, versions.flat());
-  const pairs = files.flatMap(({ path, oldPath = path }) => changedNames(oldPath, path));
+  const renames = files.flatMap(({ path, oldPath = path }) => changedNames(oldPath, path));
   for (const [before = "", after = ""] of versions) {
     await yieldIfBusy();
-    for (const pair of renamedDeclarations(texts.get(before) ?? "", texts.get(after) ?? "")) pairs.push(pair);
+    for (const rename of renamedDeclarations(texts.get(before) ?? "", texts.get(after) ?? "")) renames.push(rename);
   }
-  return { changes, renames: new Map(pairs) };
+  return { changes, renames };
 }
 
 /** Returns the words of a path that have changed. A number is a value in code, even if a file has it as its name. */
-function changedNames(oldPath: string, path: string): [string, string][] {
-  return changedWords(oldPath, path).filter(([from]) => /\D/.test(from));
-}
-
-/** Returns the new files of the work that have only got a higher number, in a folder to which the base has added a numbered file too. */
-function renumbered(changes: readonly TreeChange[], work: Side, base: Side): [TreeChange, TreeChange][] {
-  const created = (all: readonly TreeChange[]) => all.filter(({ before }) => before === null);
-  const own = new Set(created(work.changes).map(({ path }) => path));
-  const prefixes = new Set(created(base.changes).map(({ path }) => NUMBERED.exec(path)?.[1]));
-  const targets = new Set(created(changes));
-  return changes.flatMap((old) => {
-    const [, prefix, number, rest] = NUMBERED.exec(old.path) ?? [];
-    if (old.after !== null || !own.has(old.path) || prefix === undefined || !prefixes.has(prefix)) return [];
-    const moved = targets.values().find(({ path, after }) => {
-      const [, newPrefix, newNumber, newRest] = NUMBERED.exec(path) ?? [];
-      const isSameFile = after?.id === old.before?.id && after?.mode === old.before?.mode;
-      return isSameFile && newPrefix === prefix && newRest === rest && Number(newNumber) > Number(number);
-    });
-    return moved !== undefined && targets.delete(moved) ? [[old, moved]] : [];
-  });
+function changedNames(oldPath: string, path: string): Rename[] {
+  return changedWords(oldPath, path).flatMap(([from, to]) => (/\D/.test(from) ? { from, to, of: "path" } : []));
 }
 
 /** Returns the conflicts that exist only because git has moved a new file of one side into a folder that the other side has renamed. */

@@ -16,6 +16,9 @@ const ENCLOSING = /\/\*|\*\/|<!--|-->|<<|"""|'''|^[^`]*`([^`]*`[^`]*`)*[^`]*$|^\
 const SECTION = /^\[.*\]\s*$/;
 /** A name of which a second definition silently replaces the first. */
 const DEFINITION = /^\s*(?:(?:export |async )*(?:def|function|class) (\w+)|("[^"]+"):)/;
+/** An assertion or a call, except as an import or an item of a list. Its meaning depends on the lines before it. */
+const STATEMENT = /^(?!\s*[-*+] |.*\b(?:import|require)\b|.*,\s*$)(?:\s*assert\b|.*[\w!]\()/;
+const ASSIGNMENT = /^\s*(?:(?:export|const|let|var) )*([\w.]+) *(?::[^=]*)?=(?![=>])(.*)/;
 const LIST_ITEMS = /^(, ?[\w"'.-]+)+$|^( ?[\w"'.-]+,)+$/;
 
 export function linesOf(text: string): string[] {
@@ -55,8 +58,12 @@ export function insertedLines(one: string, other: string, followsComma: boolean)
   const piece = (text: string, isLast: boolean) => spaced(needsCommas && isLast ? text.replace(/,(?=\s*$)/, "") : text);
   const [filledA, filledB] = [a.filter(isFilled), b.filter(isFilled)];
   const all = [...filledA, ...filledB];
-  if (all.every((line) => standsAlone(line) && depthOf(line) === depthOf(all[0] ?? ""))) {
-    const differing = filledB.filter((line) => !filledA.includes(line));
+  const differing = filledB.filter((line) => !filledA.includes(line));
+  const assigned = (lines: string[]) => new Set(lines.flatMap((line) => ASSIGNMENT.exec(line)?.[1] ?? []));
+  if (
+    all.every((line) => standsAlone(line) && depthOf(line) === depthOf(all[0] ?? "")) &&
+    assigned(filledA).isDisjointFrom(assigned(differing))
+  ) {
     return redefines(filledA, differing) ? anyOf([]) : sequence([spaced(""), interleaved(filledA, filledB, piece)]);
   }
   const inOrder = (pieces: string[][]) => {
@@ -85,20 +92,37 @@ function sharings(a: string[], b: string[]): { start: string[]; middles: [string
       const middles: [string[], string[]] = [a.slice(first, a.length - last), b.slice(first, b.length - last)];
       const [before = "", after = ""] = [start.findLast(isFilled), end.find(isFilled)];
       const isComplete = (lines: string[]) => isBalanced(lines.join("")) && (after === "" || depthOf(after) <= outermost(lines));
-      const mayShare = !ATTACHED.test(before) && !CONTINUED.test(after) && middles.every(isComplete);
+      const depth = outermost(middles.flat());
+      const isNeededTwice = depth > 0 && [...start, ...end].some((line) => depthOf(line) === depth && STATEMENT.test(line));
+      const mayShare = !ATTACHED.test(before) && !CONTINUED.test(after) && !isNeededTwice && middles.every(isComplete);
       return first + last === 0 || mayShare ? [{ start, middles, end }] : [];
     }),
   );
 }
 
-/** Whether the second insertion still has its effect behind the first: it is not nested in it, unreachable, or a second definition. */
+/** Whether the second insertion still has its effect behind the first: it is not nested in it, unreachable, or a second definition or value. */
 function mayFollow(first: readonly string[], second: readonly string[]): boolean {
   const [last, next] = [first.findLast(isFilled), second.find(isFilled)];
   if (last === undefined || next === undefined) return true;
   // Git begins a new item in its middle if the next item begins in the same way. Each insertion then closes the other's bracket.
   if ([first, second].every((lines) => closesAndOpens(lines.join("")))) return true;
   const isUnreachable = first.some((line) => EXIT.test(line) && depthOf(line) <= depthOf(next));
-  return depthOf(next) <= outermost(first) && !isUnreachable && !redefines(first, second);
+  return depthOf(next) <= outermost(first) && !isUnreachable && !redefines(first, second) && !overwrites(first, second);
+}
+
+/** Whether the second insertion assigns a name whose value from the first nothing has read. */
+function overwrites(first: readonly string[], second: readonly string[]): boolean {
+  const depth = outermost([...first, ...second]);
+  const namesIn = (text: string) => text.match(/\w+(?:\.\w+)*/g)?.flatMap((name) => [name, name.split(".")[0] ?? ""]) ?? [];
+  const unused = new Set<string>();
+  for (const [index, line] of [...first, ...second].entries()) {
+    const [, name, value = line] = (depthOf(line) === depth && ASSIGNMENT.exec(line)) || [];
+    for (const read of namesIn(value)) unused.delete(read);
+    if (name === undefined || name === "_") continue;
+    if (index < first.length) unused.add(name);
+    else if (unused.has(name) && !first.includes(line)) return true;
+  }
+  return false;
 }
 
 function redefines(one: readonly string[], other: readonly string[]): boolean {
@@ -125,8 +149,9 @@ function interleaved(a: readonly string[], b: readonly string[], item: (text: st
   };
 }
 
-/** Matches lines with any number of blank lines around them. */
+/** Matches lines with any number of blank lines around them, unless those would end a continued line. */
 function spaced(text: string): Matcher {
+  if (/\\\r?\n$/.test(text)) return literal(text);
   const lines = linesOf(text);
   return sequence([blankLines, literal(lines.slice(lines.findIndex(isFilled), lines.findLastIndex(isFilled) + 1).join("")), blankLines]);
 }
@@ -144,7 +169,7 @@ function withComma(text: string): string {
 }
 
 function standsAlone(line: string): boolean {
-  return isBalanced(line) && ![ATTACHED, CONTINUED, EXIT, ENCLOSING].some((pattern) => pattern.test(line));
+  return isBalanced(line) && ![ATTACHED, CONTINUED, EXIT, ENCLOSING, STATEMENT].some((pattern) => pattern.test(line));
 }
 
 function isBalanced(text: string): boolean {

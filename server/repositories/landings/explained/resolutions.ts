@@ -21,6 +21,10 @@ type Unit = "line" | "word";
 
 /** Maximum number of differing lines or words. The time for a diff grows with its square. */
 const MAX_EDITS = 1000;
+/** Spaces that align a column. */
+const PADDING = /(?<=\S) {2,}(?=\S)/g;
+/** Maximum factor by which such spaces lengthen a conflict. */
+const MAX_PADDED = 4;
 const NOTHING = anyOf([]);
 
 /** Matches nothing if the sides have changed the same word in different ways, because every resolution then overrules one of them. */
@@ -44,6 +48,19 @@ export function resolutionsOf({ ours, ancestor, theirs }: Conflict, unit: Unit =
     return unit === "word" || one === "" || other === "" ? NOTHING : resolutionsOf({ ours: one, ancestor: before, theirs: other }, "word");
   };
   return sequence([...original.flatMap((before, index) => [insertion(index), replacement(before, index)]), insertion(original.length)]);
+}
+
+/** Matches resolutions with other spaces between columns, if a side has aligned those anew, as gofmt does for a longer name. */
+export function alignedResolutionsOf({ ours, ancestor, theirs }: Conflict): Matcher {
+  const unaligned = (text: string) => text.replace(/^[^"'`\n]*./gm, (code) => code.replace(PADDING, " "));
+  const [original, plain] = [new Set(linesOf(ancestor)), new Set(linesOf(unaligned(ancestor)))];
+  if (!linesOf(ours + theirs).some((line) => !original.has(line) && plain.has(unaligned(line)))) return NOTHING;
+  const matcher = resolutionsOf({ ours: unaligned(ours), ancestor: unaligned(ancestor), theirs: unaligned(theirs) });
+  return (repaired, at) => {
+    const lines = linesOf(repaired.slice(at, at + MAX_PADDED * (ours + theirs).length));
+    const text = unaligned(lines.join(""));
+    return matcher(text, 0).map((end) => at + lines.slice(0, linesOf(text.slice(0, end)).length).join("").length);
+  };
 }
 
 /** Returns undefined if there are too many. */
