@@ -1,4 +1,5 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { shellWord } from "../../../packages/text-files/shell-words.ts";
 import { generatedPaths } from "../../sessions/changes/generated-files.ts";
 import { changedPaths, SUBMODULE } from "../../sessions/changes/tree-diff.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
@@ -29,10 +30,11 @@ export async function runFix(
   const initial = await workspace.readTree(signal);
   /** The files that the set-up has created or adapted, except for lock files and generated files that it has updated. */
   const ofSetup = new Set<string>();
+  const asSetup = (command: string) =>
+    ({ name: "set-up", command, timeLimitMs: LIMITS.setupTimeout, output: new SetupOutput(), signal }) as const;
   const setUp = async (before: string) => {
     if (!setupCommand) return true;
-    const setup = { command: setupCommand, timeLimitMs: LIMITS.setupTimeout, output: new SetupOutput(), signal };
-    const { exitCode } = await workspace.setUp({ name: "set-up", ...setup });
+    const { exitCode } = await workspace.setUp(asSetup(setupCommand));
     const changes = await changedPaths(store.git, before, await workspace.readTree(signal));
     const generated = await generatedPaths(
       store.git,
@@ -44,8 +46,16 @@ export async function runFix(
   };
   const isSetUp = await setUp(initial);
   let result = await runCommand();
-  // A set-up rejects an outdated lock file. The command may have updated that, and then lacked the programs that the set-up installs.
-  if (!isSetUp && result.status !== "passed" && (await setUp(await workspace.readTree(signal)))) result = await runCommand();
+  // A set-up rejects an outdated lock file, so the command has lacked the project's programs. These may write the file in another way.
+  if (!isSetUp) {
+    const updated = await workspace.readTree(signal);
+    const edited = (await changedPaths(store.git, initial, updated)).flatMap(({ path, before }) => (before === null ? [] : path));
+    if ((await setUp(updated)) || result.status === "passed") {
+      const paths = [...(await generatedPaths(store.git, input, edited))].map(shellWord).join(" ");
+      if (paths !== "") await workspace.run(asSetup(`git --literal-pathspecs restore --source=${input} -- ${paths}`));
+      result = await runCommand();
+    }
+  }
   if (result.status !== "passed") return result;
 
   const changes = (await changedPaths(store.git, initial, await workspace.readTree(signal))).filter(({ path }) => !ofSetup.has(path));

@@ -30,7 +30,7 @@ test.for<[string, string, string]>([
   ["a deletion beside an insertion", conflict("", "old\nnew\n", "old\n"), "new\n"],
   ["a check before a return", conflict("  return 1;\n", "  check();\n"), "  check();\n  return 1;\n"],
   ["two checks of one variable", conflict(check("a"), check("b")), check("a") + check("b")],
-  ["fields that are aligned anew", FIELDS, "\ta     int\n\tthird int\n\tbb    int\n"],
+  ["fields that are aligned again", FIELDS, "\ta     int\n\tthird int\n\tbb    int\n"],
   ["a heading that looks like a marker", conflict("Changes\n=======\n", "Text\n"), "Text\nChanges\n=======\n"],
   ["a file without a last line feed", conflict("a\n", "b\n"), "a\nb"],
 ])("the two sides explain %s", ([, merged, repaired]) => {
@@ -60,7 +60,7 @@ test.for<[string, string, string]>([
   ["mixed statements", conflict("lock()\nunlock()\n", "wait()\n"), "lock()\nwait()\nunlock()\n"],
   ["a value that overwrites the other side's", conflict("n = 10\n", "n = 1000\n"), "n = 10\nn = 1000\n"],
   ["a blank line in a continued one", conflict("  a \\\n", "  b \\\n"), "  a \\\n\n  b \\\n"],
-  ["other spaces, if no side has aligned anew", conflict("a b\n", "c d\n"), "a b\nc   d\n"],
+  ["other spaces, if no side has aligned again", conflict("a b\n", "c d\n"), "a b\nc   d\n"],
   ["a new comma", conflict("a = 1\n", "b = 2\n"), "a = 1,\nb = 2\n"],
 ])("the two sides do not explain %s", ([, merged, repaired]) => {
   expect(explainedText(`start\n${merged}`, `start\n${repaired}`)).not.toBe(`start\n${repaired}`);

@@ -50,7 +50,7 @@ export function resolutionsOf({ ours, ancestor, theirs }: Conflict, unit: Unit =
   return sequence([...original.flatMap((before, index) => [insertion(index), replacement(before, index)]), insertion(original.length)]);
 }
 
-/** Matches resolutions with other spaces between columns, if a side has aligned those anew, as gofmt does for a longer name. */
+/** Matches resolutions with other spaces between columns, if a side has aligned those again, as gofmt does for a longer name. */
 export function alignedResolutionsOf({ ours, ancestor, theirs }: Conflict): Matcher {
   const unaligned = (text: string) => text.replace(/^[^"'`\n]*./gm, (code) => code.replace(PADDING, " "));
   const [original, plain] = [new Set(linesOf(ancestor)), new Set(linesOf(unaligned(ancestor)))];

@@ -56,6 +56,13 @@ test("a change of a lock file that the command does not write is not dropped", a
   expect(landing.steps.map(({ text }) => text)).toContain("The fix command does not reproduce the work's change of deps.lock.");
 });
 
+test("a lock file is written by the programs that the set-up installs, although that rejects the outdated one", async () => {
+  const setupCommand = "test $(wc -l < deps.lock) = $(wc -l < requirements.txt) && touch installed";
+  const fixCommand = `if test -e installed; then grep -q other deps.lock || ${LOCK}; else sed 's/$/ other/' requirements.txt > deps.lock; fi`;
+  const { landing } = await landBoth({ ...LOCKED, ".gitignore": "installed\n" }, { setupCommand, fixCommand }, add("b"), add("c"));
+  expect(landing).toMatchObject({ state: "landed", repairs: 0 });
+});
+
 test.each([
   ["out.txt linguist-generated\n", "landed"],
   ["", "held"],
