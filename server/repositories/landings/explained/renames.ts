@@ -30,7 +30,7 @@ const STRING = /"[^"\n]*"|'[^'\n]*'|`[^`$\n]*`/g;
 const COMMENT = /(?:\/\/|# |\/\*\*|^[ \t]*\* ).*/gm;
 /** A name of several words. A single word, such as `all` or `admin`, often means something else in another place. */
 const COMPOUND = /[^_]_+[^_]|[a-z\d][A-Z]/;
-const IMPORT = /\b(?:import|require|include)\b|^\s*(?:pub )?(?:use|mod|package) |\bfrom ["']|^\t(?:\w+ )?"\S+\/\S+"$/m;
+const IMPORT = /\b(?:import|require|include)\b|^\s*(?:pub )?(?:use|mod|package) |\bfrom ["']|^\t(?:\w+ )?"[^\s/]+\/\S+"$/m;
 
 /** Returns the declarations of a file that have got a new name, on a line that has not changed otherwise. */
 export function renamedDeclarations(before: string, after: string): Rename[] {
@@ -67,7 +67,7 @@ export function renamesInFile(
 ): RenamesOfLine {
   const applying = sides.map(({ renames, own, other }) => {
     const kept = new Set(linesOf(own));
-    const [known, used, members] = [wordsOfCode(own), wordsOfCode(other), new Set(other.match(/(?<=\.|::|->)\w+|\w+(?=[:=]\s*\S)/g))];
+    const [known, used, members] = [wordsOfCode(own), wordsOfCode(other), new Set(other.match(/(?<=\.|::|->)\w+|\b\w+(?=[:=] ?\S)/g))];
     const left = wordsOfCode(
       linesOf(repaired)
         .filter((line) => !kept.has(line))
