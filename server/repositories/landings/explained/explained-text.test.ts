@@ -89,6 +89,7 @@ test.for<[string, string, string[][]]>([
 
 test.for<[string, string, string, boolean, Rename["of"]?]>([
   ["follow a rename", 'test("fee", fee)\n', 'test("fee", price)\n', true],
+  ["change a string beside a rename", 'f("a", fee)\n', 'f("a!", price)\n', false],
   ["undo a rename", "price()\n", "fee()\n", false],
   ["rename what the renaming side has kept", "other.fee\n", "other.price\n", false],
   ["take a name that is in use", "equal(fee, price)\n", "equal(price, price)\n", false],

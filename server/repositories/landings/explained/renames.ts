@@ -106,16 +106,18 @@ export function renamed(text: string, renamesOf: RenamesOfLine): string {
 /** Returns a function that gives a text those of its renames that a repaired file has. */
 export function followedIn(repaired: string, renamesOf: RenamesOfLine): (text: string) => string {
   const present = new Set(linesOf(repaired));
-  const byRenamed = Map.groupBy(present, (line) => renamed(line, renamesOf));
+  // A string may keep the old name, which is then no longer renamed.
+  const shapeOf = (line: string) => renamed(line, renamesOf).replace(STRING, (text) => text.replace(WORD, "w"));
+  const byShape = Map.groupBy(present, shapeOf);
   const words = wordsOfCode(repaired);
   const follow = (line: string) => {
     if (present.has(line)) return line;
     const renames = renamesOf(line);
     const isFollowed = (other: string) => changedWords(line, other).every(([from, to]) => renames.get(from) === to);
-    const whole = renamed(line, renamesOf);
+    if (renames.size === 0) return line;
     // A formatter may have wrapped the line. The fix command can only reproduce that from the new names.
     const isReplaced = [...renames].every(([from, to]) => !words.has(from) && words.has(to));
-    return byRenamed.get(whole)?.find(isFollowed) ?? (isReplaced ? whole : line);
+    return byShape.get(shapeOf(line))?.find(isFollowed) ?? (isReplaced ? renamed(line, renamesOf) : line);
   };
   return (text) => linesOf(text).map(follow).join("");
 }
