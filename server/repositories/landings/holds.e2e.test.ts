@@ -75,6 +75,17 @@ test("a stop undoes a held repair, and one that is restored or forked lands only
   expect(await asked(clean.id)).toEqual({ paths: [] });
 });
 
+test("a repair that is restored after a further landing lands only with a confirmation", async () => {
+  const { id, asked, ...api } = await landingWith(CHEAT);
+  const { discardId } = await api.stop(id);
+  await api.land(id, { maxRounds: 0 });
+  await api.until(id);
+  expect(JSON.stringify(await api.call("POST", `/sessions/${id}/landings`, {}))).toContain("Approve or stop");
+  await api.stop(id);
+  await api.post(`/sessions/${id}/discards/${discardId}/undo`, {});
+  expect(await asked()).toMatchObject({ paths: ["lib/cheat.sh"] });
+});
+
 test("neither a stop nor a rejection undoes a person's edits, and the next landing asks only about the repair", async () => {
   const { id, workspace, asked, ...api } = await landingWith(CHEAT);
   await sh(workspace, "echo Mine >> notes.txt");

@@ -66,6 +66,7 @@ export class Landings {
       if (ofGit !== null) throw new GatewayError("INVALID_STATE", ofGit);
       const { id: sessionId, source, pullRequest } = session.record;
       const latest = await store.latest(membership.tenantId, sessionId);
+      if (latest?.phase === "held") throw new GatewayError("INVALID_STATE", "The session has a held landing. Approve or stop that one.");
       if (latest !== null && !hasEnded(latest.phase))
         throw new GatewayError("INVALID_STATE", "The session is already landing. Stop that first.");
       const way = await this.#wayFor(call, request);
@@ -76,7 +77,7 @@ export class Landings {
       const [base, options] = [open?.base ?? source?.ref ?? "", { ...texts, ...chosen, ...omitUndefined({ reviewer }) }];
       const terms = { id: randomUUID(), repositoryId: source?.repositoryId ?? "", way, base, options };
       const approval = await this.#approvalOf(call, terms, async (workspace, own) => {
-        await expectRepairsRead(this.#parts, call, workspace, latest, confirmUnread);
+        await expectRepairsRead(this.#parts, call, workspace, confirmUnread);
         return workspace.commitApproved(own, tree, undefined);
       });
       const landing = beginLanding({ ...terms, sessionId, approval }, now());

@@ -10,14 +10,14 @@ import type { SessionCall } from "../../sessions/session-call.ts";
 import { abbreviatedPaths, overlay } from "../git-commands.ts";
 import type { LandingParts } from "./landing-parts.ts";
 import type { LandingWorkspace } from "./landing-workspace.ts";
-import { lastLoggedLanding, type RepairTurn, readRepairs } from "./repair-history.ts";
+import { lastLandingIn, type RepairTurn, readRepairEvents, repairsIn, revivedIn } from "./repair-history.ts";
 import { clearedOf, type StoredLanding, settledOf, type Work } from "./stored-landing.ts";
 
 type Range = Readonly<Record<"from" | "to", string | undefined>>;
 
 /** Whether the session of a landing still has a repair that is not cleared. */
 export async function hasUnclearedRepair(parts: LandingParts, call: SessionCall, landing: StoredLanding, git: Git): Promise<boolean> {
-  return (await repairsAfter(git, await readRepairs(parts.storage, call.session, landing.id), clearedOf(landing))).length > 0;
+  return (await repairsAfter(git, await readRepairs(parts, call, landing), clearedOf(landing))).length > 0;
 }
 
 /**
@@ -29,7 +29,7 @@ export async function hasUnclearedRepair(parts: LandingParts, call: SessionCall,
 export function undoRepairs(parts: LandingParts, call: SessionCall, landing: StoredLanding): Promise<string | undefined> {
   const settled = settledOf(landing);
   return parts.discards.discardRepair(call, landing.id, async (store, present) => {
-    const repairs = await repairsAfter(store.git, await readRepairs(parts.storage, call.session, landing.id), settled.head);
+    const repairs = await repairsAfter(store.git, await readRepairs(parts, call, landing), settled.head);
     if (repairs.some(({ isDelivered }) => isDelivered) || (repairs.length === 0 && settled.head !== landing.approval.head))
       throw new GatewayError("INVALID_STATE", "The repair has been pushed or delivered already.");
     const last = repairs.at(-1)?.after;
@@ -41,9 +41,8 @@ export function undoRepairs(parts: LandingParts, call: SessionCall, landing: Sto
 }
 
 /**
- * Checks that a new landing approves no repair of the previous one that its caller has not seen.
+ * Checks that a new landing approves no repair of an earlier one that its caller has not seen.
  *
- * @param latest the session's own previous landing
  * @param confirmed `NewLanding.confirmUnread`
  * @throws GatewayError CONFLICT
  */
@@ -51,16 +50,17 @@ export async function expectRepairsRead(
   parts: LandingParts,
   { session, membership: { tenantId } }: SessionCall,
   workspace: LandingWorkspace,
-  latest: StoredLanding | null,
   confirmed: string | undefined,
 ): Promise<void> {
-  const landingId = latest?.id ?? (await lastLoggedLanding(parts.storage, session));
-  const repairs = landingId === undefined || latest?.phase === "landed" ? [] : await readRepairs(parts.storage, session, landingId);
-  if (landingId === undefined || repairs.length === 0) return;
-  const [{ work }, store] = [await workspace.read(), await workspace.store()];
-  const landing = latest ?? (await parts.store.read({ tenantId, landingId }));
+  const events = await readRepairEvents(parts.storage, session);
+  const landingId = lastLandingIn(events);
+  if (landingId === undefined) return;
+  const [repairs, revived] = [repairsIn(events, landingId), revivedIn(events, landingId)];
+  if (repairs.length + revived.length === 0) return;
+  const [{ work }, store, landing] = [await workspace.read(), await workspace.store(), await parts.store.read({ tenantId, landingId })];
   if (work.files === confirmed || work.files === landing?.approval.files) return;
-  const ranges = await unreadRanges(store.git, repairs, landing, work, latest !== null);
+  const isOwn = landing?.sessionId === session.record.id;
+  const ranges = [...(await unreadRanges(store.git, repairs, landing, work, isOwn)), ...rangesOf(revived, work)];
   const from = (await withoutRanges(store, work.files, ranges)) ?? (await parts.diffs.ofBranch(tenantId, session)).from;
   const paths = (await changedPaths(store.git, from, work.files)).map(({ path }) => path);
   if (paths.length === 0) return;
@@ -76,7 +76,15 @@ async function unreadRanges(git: Git, all: RepairTurn[], landing: StoredLanding 
   const isKnown = cleared !== null && (isOwn || (await contains(git, work.head, cleared)));
   const repairs = isKnown ? await repairsAfter(git, all, cleared) : all;
   const rest = isOwn && repairs.length > 0 ? landing?.candidate?.unread : undefined;
-  return rest === undefined ? repairs.map(({ before, after }) => ({ from: before?.tree, to: after?.tree ?? work.files })) : [rest];
+  return rest === undefined ? rangesOf(repairs, work) : [rest];
+}
+
+function rangesOf(repairs: readonly RepairTurn[], work: Work): Range[] {
+  return repairs.map(({ before, after }) => ({ from: before?.tree, to: after?.tree ?? work.files }));
+}
+
+async function readRepairs({ storage }: LandingParts, { session }: SessionCall, landing: StoredLanding): Promise<RepairTurn[]> {
+  return repairsIn(await readRepairEvents(storage, session), landing.id);
 }
 
 /** Returns the repairs whose results a commit cannot have, because it is not newer than their start. */

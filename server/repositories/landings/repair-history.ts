@@ -4,7 +4,6 @@ import type { Storage } from "../../core/storage/storage.ts";
 import { upToDateQuery } from "../../sessions/history/history.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 
-const LAST_LANDING = "SELECT json ->> '$.landing.id' AS id FROM events WHERE type = 'landing.updated' ORDER BY seq DESC LIMIT 1";
 const EVENTS = `
   SELECT json_remove(json, '$.text') AS json FROM events WHERE type IN ('turn_started', 'checkpoint.created', 'session_rewound', 'file_saved',
     'changes.discarded', 'changes.restored', 'commit.delivered', 'landing.updated') ORDER BY seq`;
@@ -23,18 +22,34 @@ export interface RepairTurn {
   isDelivered?: true;
 }
 
-/** Returns the ID of the last landing in a log, which may be one of the original of a fork. */
-export async function lastLoggedLanding(storage: Storage, session: SessionRuntime): Promise<string | undefined> {
-  return (await queryLog<{ id: string }>(storage, session, LAST_LANDING))[0]?.id;
+/** Returns the events that the functions below need. */
+export async function readRepairEvents(storage: Storage, { log }: SessionRuntime): Promise<DurableEvent[]> {
+  // A session without events has no database yet.
+  if (log.lastSeq === 0) return [];
+  await log.whenPersisted();
+  const rows = await (await upToDateQuery(storage, log.id))<{ json: string }>(EVENTS, []);
+  return rows.map(({ json }) => JSON.parse(json) as DurableEvent);
 }
 
-/** See `repairsIn`. */
-export async function readRepairs(storage: Storage, session: SessionRuntime, landingId: string): Promise<RepairTurn[]> {
-  const rows = await queryLog<{ json: string }>(storage, session, EVENTS);
-  return repairsIn(
-    rows.map(({ json }) => JSON.parse(json) as DurableEvent),
-    landingId,
-  );
+/** Returns the ID of the last landing whose start was not rewound. It may be one of the original of a fork. Pure. */
+export function lastLandingIn(events: readonly DurableEvent[]): string | undefined {
+  const kept = new Set(withoutRewound(events));
+  const updates = events.filter((event) => event.type === "landing.updated");
+  const byLanding = [...Map.groupBy(updates, ({ landing }) => landing.id)];
+  return byLanding.findLast(([, [start]]) => start !== undefined && kept.has(start))?.[0];
+}
+
+/** Returns the repairs that were restored during or after a landing, but had been replaced by it or by one of its repairs. Pure. */
+export function revivedIn(events: readonly DurableEvent[], landingId: string): RepairTurn[] {
+  const kept = withoutRewound(events);
+  const updates = kept.filter((event) => event.type === "landing.updated").filter(({ landing }) => landing.id === landingId);
+  const since = (updates.find(({ landing }) => landing.state === "landed") ?? updates[0])?.seq ?? 0;
+  const restored = new Set(kept.flatMap((event) => (event.type === "changes.restored" && event.seq > since ? event.discardId : [])));
+  return kept.flatMap((event, index) => {
+    if (event.type !== "changes.discarded" || event.landingId === undefined || !restored.has(event.discardId)) return [];
+    const isReplaced = event.seq < since || kept.slice(index).some((later) => beginsRepair(later, landingId));
+    return isReplaced ? repairsIn(kept.slice(0, index), event.landingId) : [];
+  });
 }
 
 /** Returns the repairs of a landing that were not rewound, undone or landed, oldest first. Pure. */
@@ -43,11 +58,11 @@ export function repairsIn(events: readonly DurableEvent[], landingId: string): R
   let newest: State | undefined;
   /** The latest turn, if it belongs to a repair. */
   let current: { readonly turnId: string; readonly isFirst: boolean } | undefined;
-  for (const event of effective(events)) {
+  for (const event of withoutUndone(withoutRewound(events))) {
     const last = repairs.at(-1);
     const open = repairs.filter(({ after }) => (after?.moment ?? "other") === "other");
     if (event.type === "turn_started") {
-      const isFirst = event.clientTurnId?.startsWith(`${landingId}.`) === true;
+      const isFirst = beginsRepair(event, landingId);
       current = isFirst || (current && event.startedBy === "agent") ? { turnId: event.turnId, isFirst } : undefined;
       if (isFirst) repairs.push({ before: newest });
       else if (current && last) last.after = undefined;
@@ -66,20 +81,21 @@ export function repairsIn(events: readonly DurableEvent[], landingId: string): R
   return repairs;
 }
 
-/** Removes the events that were rewound, and the discards that were undone. */
-function effective(events: readonly DurableEvent[]): DurableEvent[] {
+function beginsRepair(event: DurableEvent, landingId: string): boolean {
+  return event.type === "turn_started" && event.clientTurnId?.startsWith(`${landingId}.`) === true;
+}
+
+function withoutRewound(events: readonly DurableEvent[]): DurableEvent[] {
   let kept: DurableEvent[] = [];
   for (const event of events) {
     if (event.type === "session_rewound") kept = kept.filter(({ seq, type }) => seq <= event.afterSeq || type === "commit.delivered");
-    else if (event.type === "changes.restored") kept = kept.filter((one) => !("discardId" in one) || one.discardId !== event.discardId);
     else kept.push(event);
   }
   return kept;
 }
 
-async function queryLog<Row>(storage: Storage, { log }: SessionRuntime, sql: string): Promise<Row[]> {
-  // A session without events has no database yet.
-  if (log.lastSeq === 0) return [];
-  await log.whenPersisted();
-  return (await upToDateQuery(storage, log.id))<Row>(sql, []);
+/** Removes the discards that were undone. */
+function withoutUndone(events: readonly DurableEvent[]): DurableEvent[] {
+  const undone = new Set(events.flatMap((event) => (event.type === "changes.restored" ? event.discardId : [])));
+  return events.filter((event) => !("discardId" in event && undone.has(event.discardId)));
 }
