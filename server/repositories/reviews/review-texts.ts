@@ -34,6 +34,8 @@ const MAX_LISTED_FILES = 200;
 const [INTRODUCTION_LENGTH, HEADINGS_LENGTH] = [1000, 200];
 
 export const FIX_INTRODUCTION = "Another agent has reviewed your work.";
+/** A sentence in the prompt of each repair of a landing. */
+export const LANDING_NOTICE = "The user has approved this work, and the gateway is landing it.";
 const CAVEAT = "A failing test can still expect the wrong thing.";
 const VALID_FAILURE = "A failure counts only if it is a failed assertion, or an uncaught error from the reviewed code.";
 const UNREAD =
@@ -46,6 +48,11 @@ const ORIGINS: Partial<Record<FindingRun["outcome"], string>> = {
   failed: "also fails on the base",
   incompatible: "in new code",
 };
+
+/** Whether a prompt describes the work, instead of asking for a fix or a repair of it. */
+export function isTask(prompt: string): boolean {
+  return !prompt.startsWith(FIX_INTRODUCTION) && !prompt.includes(LANDING_NOTICE);
+}
 
 /** Whether the prompt of a review has room for all of a diff. */
 export function fitsReview(diff: string): boolean {

@@ -29,7 +29,7 @@ import type { RepositoryStore } from "../remotes/repository-store.ts";
 import type { TestRuns } from "../test-runs/test-runs-module.ts";
 import { readTestSettings } from "../test-runs/test-settings.ts";
 import { type AlsoStore, aboutReview, changeEntry, type ReviewChange, type ReviewStore } from "./review-store.ts";
-import { descriptionSection, FIX_INTRODUCTION, type ReviewMaterial, reviewPrompt } from "./review-texts.ts";
+import { descriptionSection, isTask, type ReviewMaterial, reviewPrompt } from "./review-texts.ts";
 import { type Allowance, forgetRewound, interrupt, isRewound, presentReview, type ReviewKey, type StoredReview } from "./stored-review.ts";
 
 /** Services that the endpoints and jobs of reviews share. */
@@ -279,7 +279,7 @@ export class Reviews {
     const quoted = earlier.filter(({ createdBy, isDirectedByOthers }) => !isOwnWork || (createdBy === userId && !isDirectedByOthers));
     const prompt = reviewPrompt({
       ...{ ...change, tests, note: request.text },
-      task: prompts.filter((text) => !text.startsWith(FIX_INTRODUCTION)),
+      task: prompts.filter(isTask),
       dismissed: quoted.flatMap(({ findings }) => findings.filter(({ isDismissed }) => isDismissed)),
     });
     return { files: change.files, prompt, tests, base: change.base, work: { checkpoint, seq: session.log.committedSeq } };

@@ -8,6 +8,7 @@ import { upToDateQuery } from "../../../sessions/history/history.ts";
 import { readLastMessage } from "../../../sessions/history/turn-report.ts";
 import { withoutGitSteps } from "../../branch/prompts.ts";
 import { abbreviatedPaths } from "../../git-commands.ts";
+import { LANDING_NOTICE } from "../../reviews/review-texts.ts";
 import { costLimit, type LandingEvent } from "../landing-machine.ts";
 import { candidateOf, type StoredLanding, subjectWith } from "../stored-landing.ts";
 import { withoutHiddenCommits } from "./repair-history.ts";
@@ -15,7 +16,7 @@ import { repairPermissions } from "./repair-permissions.ts";
 import { expectUnchanged, Hold, type Step } from "./step.ts";
 
 const RULES =
-  "The user has approved this work, and the gateway is landing it. Change only what is necessary, and do not push. Do not delete, skip or " +
+  `${LANDING_NOTICE} Change only what is necessary, and do not push. Do not delete, skip or ` +
   "weaken tests, and leave their settings, hooks and CI files as they are. In a conflict, keep the lines of both sides word for word " +
   "where you can, because any other change has to be read before it lands. If you cannot repair the work, say why.";
 const REJECTED = "The user has rejected an earlier repair, which is undone. Read the files again, and follow their comment:";

@@ -43,6 +43,7 @@ test("a reviewer chosen at the hold gets the new code, and only a valid answer w
   expect(diff).toContain("-invoice() { fee; }\n+invoice() { echo 5; }");
   expect(diff).not.toContain("tests/invoice.sh");
   expect(context).toMatch(/## Approved work.*tests\/invoice.sh.*## Failures.*Tests failed together/s);
+  expect(context).not.toContain("the gateway is landing it");
 });
 
 test("the repository's reviewer begins a repair with a reproduced finding, and holds the landing with any other", async () => {
