@@ -11,7 +11,7 @@ test.each<[Partial<Landing>, string]>([
   [{ state: "testing", steps: steps("passed") }, ""],
   [{ repairs: 1, steps: steps("repair", "flaky", "passed") }, "1 repair: <repair> <flaky>"],
   [{ state: "repairing", repairs: 1, message: "Tests\nfail.", steps: steps("repair") }, "Tests fail."],
-  [{ state: "held", repairs: 2, message: "A test is gone.", steps: steps("repair", "held") }, "A test is gone. 2 repairs."],
+  [{ state: "held", repairs: 2, message: "A test is gone.", steps: steps("repair", "held") }, "After 2 repairs: A test is gone."],
 ])("the detail of %j is %j", (fields, expected) => {
   expect(landingDetail(landing(fields))).toBe(expected);
 });

@@ -16,9 +16,10 @@ export function landingStep({ state, round, maxRounds }: LandingStatus): string 
 /** Returns the sentences beside the step: its reason or warning, the repairs, and a flaky test. May be empty. Pure. */
 export function landingDetail({ state, message, repairs, steps, findings = [] }: Landing): string {
   const last = (wanted: string) => steps.findLast(({ kind }) => kind === wanted)?.text;
-  const cause = message === undefined ? last("repair") : undefined;
-  const repaired = repairs > 0 && state !== "repairing" && `${counted(repairs, "repair")}${cause === undefined ? "." : `: ${cause}`}`;
-  const detail = [message, repaired, last("flaky")].filter(Boolean).join(" ");
+  const count = counted(repairs, "repair");
+  // A message can end with a command or with the agent's words, so the count comes first.
+  const repaired = message === undefined ? `${count}: ${last("repair") ?? ""}` : `After ${count}: ${message}`;
+  const detail = [repairs > 0 && state !== "repairing" ? repaired : message, last("flaky")].filter(Boolean).join(" ");
   const result = detail || (state === "landed" || state === "ready" ? (last("passed") ?? "") : "");
   const unchecked = findings.filter(({ effect }) => effect === "listed").length;
   return `${result} ${unchecked === 0 ? "" : `${counted(unchecked, "finding is", "findings are")} unchecked.`}`.replace(/\s+/g, " ").trim();
