@@ -44,20 +44,22 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
           <Elapsed since={Date.parse(details.updatedAt)} />
         </span>
       )}
-      {details?.repaired && <Button onClick={() => open({ page: "changes", sessionId: session.id })}>Show the repair</Button>}
-      {state === "held" && mayChange(session) && (
-        // A second Enter or a double click on "Review the changes" must not approve them.
-        <Button key={files === null} variant="primary" disabled={isBusy} onClick={({ detail }) => detail < 2 && run(decide)}>
-          {files === null ? "Review the changes" : "Approve and continue"}
-        </Button>
-      )}
-      {landing.reason === "unread" && mayChange(session) && may("session:create") && (
-        <Button onClick={() => setChoosesReviewer(true)}>Ask a reviewer</Button>
-      )}
-      {state === "held" && landing.round > 0 && mayChange(session) && <Button onClick={() => setRejecting(true)}>Reject</Button>}
-      <Button onClick={() => setShowsSteps(true)}>Steps</Button>
-      {isOpenLanding(landing) && may("session:write") && <Button onClick={() => run(() => rest.landings.stop(key))}>Stop</Button>}
-      {!isOpenLanding(landing) && <Button onClick={() => dismissed.set(landing.id, true)}>Dismiss</Button>}
+      <div class="landing-actions">
+        {details?.repaired && <Button onClick={() => open({ page: "changes", sessionId: session.id })}>Show the repair</Button>}
+        {state === "held" && mayChange(session) && (
+          // A second Enter or a double click on "Review the changes" must not approve them.
+          <Button key={files === null} variant="primary" disabled={isBusy} onClick={({ detail }) => detail < 2 && run(decide)}>
+            {files === null ? "Review the changes" : "Approve and continue"}
+          </Button>
+        )}
+        {landing.reason === "unread" && mayChange(session) && may("session:create") && (
+          <Button onClick={() => setChoosesReviewer(true)}>Ask a reviewer</Button>
+        )}
+        {state === "held" && landing.round > 0 && mayChange(session) && <Button onClick={() => setRejecting(true)}>Reject</Button>}
+        <Button onClick={() => setShowsSteps(true)}>Steps</Button>
+        {isOpenLanding(landing) && may("session:write") && <Button onClick={() => run(() => rest.landings.stop(key))}>Stop</Button>}
+        {!isOpenLanding(landing) && <Button onClick={() => dismissed.set(landing.id, true)}>Dismiss</Button>}
+      </div>
       {details?.findings && <LandingFindings landing={details} />}
       <Problem message={problem} />
       {isRejecting && state === "held" && <RejectDialog {...key} onClose={() => setRejecting(false)} />}
