@@ -15,23 +15,19 @@ test("a held repair is rejected, undone by a stop, restored, and lands only afte
   const [bar, dialog] = [page.locator(".landing-bar"), page.getByRole("dialog")];
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   await bar.getByText("The agent wrote: <b>I</b> **cannot**.").waitFor();
-  await page.screenshot({ path: "/tmp/hold-1.png" });
   await button("Reject").click();
   await page.getByLabel("What should the agent do instead?").fill("Keep the name fee.");
   await expectGoodPage({ page, complaints });
-  await page.screenshot({ path: "/tmp/hold-2.png" });
   await button("Reject and try again").click();
   await bar.getByText("nobody has read").waitFor();
 
   await bar.getByRole("button", { name: "Stop" }).click();
   await bar.getByText("The repair is undone").waitFor();
-  await page.screenshot({ path: "/tmp/hold-3.png" });
   await page.locator(".last-discard").getByRole("button", { name: "Undo the discard of the repair" }).click();
   await page.locator(".changes").getByText("fee() { price; }").waitFor();
   await button("Land").click();
   await dialog.getByRole("button", { name: "Land", exact: true }).click();
   await dialog.getByText("fee() { price; }").waitFor();
-  await page.screenshot({ path: "/tmp/hold-4.png" });
   await button("Approve the repair and land").click();
   await bar.getByText("Landed", { exact: true }).waitFor();
   expect(await until(id)).toMatchObject({ state: "landed", repairs: 0 });

@@ -15,19 +15,15 @@ test("a reviewer is chosen in the dialog, is asked again after it has failed, an
   reviewWith("echo Fine");
   await button("Land").click();
   await page.getByLabel("New code in a repair is read by").selectOption("reviewer");
-  await page.screenshot({ path: "/tmp/review-s1.png" });
   await button("Approve and land").click();
   await page.locator(".landing-bar").getByText("The review has failed").waitFor();
   reviewWith(answer({ "The total ignores the price.": null }));
-  await page.screenshot({ path: "/tmp/review-s2.png" });
   await button("Ask a reviewer").click();
   await page
     .getByText("without asking")
     .waitFor({ timeout: 3000 })
     .catch(() => {}); // screenshot
-  await page.screenshot({ path: "/tmp/review-s3.png" });
   await button("Start the review").click();
   await page.locator(".landing-findings").getByText("(blocks the landing): The total ignores the price.").waitFor();
-  await page.screenshot({ path: "/tmp/review-s4.png" });
   await expectGoodPage({ page, complaints });
 });

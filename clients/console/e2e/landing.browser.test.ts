@@ -53,7 +53,6 @@ test("several sessions land despite a failure, and a held one notifies and conti
   await page.getByRole("link", { name: "Look at it" }).click();
   await page.locator(".changes").getByText("deleted file mode").waitFor();
   expect(await page.getByLabel("Which changes").inputValue()).toBe("unread");
-  await page.screenshot({ path: "/tmp/guard-shot.png" });
   await page.getByLabel("Which changes").selectOption("approval");
   await page.getByRole("heading", { name: "1 changed file" }).waitFor();
   await page.locator(".changes").getByText("echo invoice tested").waitFor();
@@ -156,7 +155,6 @@ test("a hold for a lock file proposes the fix command", async () => {
   const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/s/${second}`);
   await page.locator(".landing-bar").getByText("npm install --package-lock-only").waitFor();
   await expectGoodPage({ page, complaints });
-  await page.screenshot({ path: "/tmp/fix-real/hint.png" });
   await page.getByRole("button", { name: "Use this fix command" }).click();
   await page.getByText("The fix command is saved.").waitFor();
   expect(await call("GET", `/repositories/${repositoryId}`)).toMatchObject({ fixCommand: "npm install --package-lock-only" });
@@ -166,5 +164,4 @@ test("a hold for a lock file proposes the fix command", async () => {
     .first()
     .click(); //SHOT
   await page.getByLabel("Fix command").scrollIntoViewIfNeeded(); //SHOT
-  await page.screenshot({ path: "/tmp/fix-real/form.png" });
 });
