@@ -25,9 +25,14 @@ test("a held repair is rejected, undone by a stop, restored, and lands only afte
   await bar.getByText("The repair is undone").waitFor();
   await page.locator(".last-discard").getByRole("button", { name: "Undo the discard of the repair" }).click();
   await page.locator(".changes").getByText("fee() { price; }").waitFor();
+  await page.setViewportSize({ width: 375, height: 600 });
   await button("Land").click();
   await dialog.getByRole("button", { name: "Land", exact: true }).click();
-  await dialog.getByText("fee() { price; }").waitFor();
+  const isInSight = (element: Element) => {
+    const { left, top } = element.getBoundingClientRect();
+    return element.contains(document.elementFromPoint(left + 2, top + 2));
+  };
+  await expect.poll(() => dialog.getByText("fee() { price; }").evaluate(isInSight)).toBe(true);
   await button("Approve the repair and land").click();
   await bar.getByText("Landed", { exact: true }).waitFor();
   expect(await until(id)).toMatchObject({ state: "landed", repairs: 0 });

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type ChangedFilePage, GatewayError, type Session } from "#sdk";
 import { type Outcome, type Plan, type Remedy, remediesFor } from "../../../../shared/delivery.ts";
 import { offeredAccounts, replacedCommit } from "../../../../shared/error-details.ts";
@@ -23,9 +23,14 @@ import { outputOf, Reason, SKIP_LABELS, tokenPage } from "../step-status.tsx";
 /** The difference between two trees that the person has not reviewed, below a warning. */
 export function UnreviewedPatch({ warning, ...range }: { warning: string; sessionId: string; from: string; to: string }): JSX.Element {
   const { value: patch, problem, reload } = useLoaded(async () => (await rest.sessionChanges.patch({ ...range })).body.text(), []);
+  const heading = useRef<HTMLParagraphElement>(null);
+  // The button that approves the patch is always in sight, even if the fields of a dialog fill the screen.
+  useLayoutEffect(() => {
+    if (heading.current?.closest("dialog")) heading.current.scrollIntoView({ block: "start" });
+  }, [patch]);
   return (
     <>
-      <p class="warning" role="alert">
+      <p ref={heading} class="warning" role="alert">
         {warning}
       </p>
       <Failure message={problem} onRetry={reload} />
