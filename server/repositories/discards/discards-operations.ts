@@ -16,6 +16,7 @@ import { treesOf } from "../../sessions/git/store-queries.ts";
 import { fields } from "../../sessions/git/work-tree.ts";
 import { eventsOfDiscard } from "../../sessions/history/discards.ts";
 import { upToDateQuery } from "../../sessions/history/history.ts";
+import { withGivenName } from "../../sessions/restoring/repository-plan.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { storeState } from "../branch/update-plan.ts";
 import { UpdateWorkspace, type UpdateWorkspaceOptions } from "../branch/update-workspace.ts";
@@ -111,13 +112,13 @@ export class DiscardsOperations implements rest.SessionDiscardsOperations<Sessio
     });
   }
 
-  /** Gives the workspace the files and commits of a checkpoint, and returns the changes of its files. */
+  /** Gives the workspace the files, commits and branch of a checkpoint, and returns the changes of its files. */
   async #replace({ call, store, present }: Situation, state: Checkpoint): Promise<TreeChange[]> {
     const [workspace, changes] = [new UpdateWorkspace(this.#options, call), await changedPaths(store.git, present.tree, state.tree)];
     const obstacles = await workspace.obstacles(changes);
     if (obstacles.length > 0)
       throw new GatewayError("INVALID_STATE", safeMessage(`Files that no checkpoint has are in the way: ${abbreviatedPaths(obstacles)}.`));
-    const wanted = await storeState(store, { ...state, branch: present.branch, skipped: present.skipped });
+    const wanted = await storeState(store, { ...withGivenName(state, call.session.record), skipped: present.skipped });
     await workspace.replace(present, wanted, await workspace.unrecorded(present));
     return changes;
   }

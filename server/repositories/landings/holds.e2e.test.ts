@@ -122,6 +122,12 @@ test("a stop undoes an unfinished merge, which returns after later edits too", a
   expect((await api.events(id, "changes.discarded")).at(-1)).toMatchObject({ path: "a.txt" });
 });
 
+test("a stop returns to the session's branch if the repair has left it", async () => {
+  const { id, workspace, ...api } = await landingWith(`git checkout -q --detach; ${CHEAT}`);
+  expect(await api.stop(id)).toMatchObject({ message: expect.stringContaining("is undone") });
+  expect(await sh(workspace, "git branch --show-current")).toMatch(/^diminuendo\//);
+});
+
 test("a stop keeps a repair that a person has delivered", async () => {
   const { id, workspace, asked, ...api } = await landingWith(CHEAT);
   await api.post(`/sessions/${id}/deliveries`, { how: "branch", commit: await sh(workspace, "git rev-parse HEAD") });
