@@ -81,7 +81,7 @@ test.each(SECRETS)("removes the secret: %j", (text, safe) => {
 const STAYS = [
   "Use /v1/responses, not `/v1/chat/completions` or /openai/v1beta/models. Please run /login or /model.",
   "and/or, 1/2, 24/7, TCP/IP, I/O, km/h, w/o, s/foo/bar/, 2024/01/02, a / b, où/et",
-  "text/html, */*, @scope/pkg, origin/main, <br/>",
+  "text/html, */*, @scope/pkg, origin/main, <br/>, <b>bold</b>",
   "src/index.ts:10:5 ./a/b ../a/b a/../b ~ ~5/10",
   "https://example.com/data/x?f=/etc is there",
   "(https://gitlab.com/g/p/-/issues/1) http://[::1]:8080/x",

@@ -6,8 +6,10 @@ const PART = String.raw`[^\s"'\x60<>()[\]{}|:]`;
 const LAST = String.raw`[^\s"'\x60<>()[\]{}|:.,;!?*\u2026]`;
 const REST = `(?:${PART}*${LAST})?`;
 
-/** Absolute path. Excludes slashes between words ("and/or") and relative paths ("./here", "../there"). */
-const ROOT = String.raw`(?<!${WORD}|/)(?<!(?:^|[^\w.])\.{1,2})/+[\p{L}\p{N}_.@~$-]`;
+/** The end of a closing tag, such as "</div>". */
+const TAG_END = String.raw`(?<=<)/[\w.-]{1,64}>`;
+/** Absolute path. Excludes slashes between words ("and/or"), relative paths ("./here", "../there") and closing tags. */
+const ROOT = String.raw`(?!${TAG_END})(?<!${WORD}|/)(?<!(?:^|[^\w.])\.{1,2})/+[\p{L}\p{N}_.@~$-]`;
 const HOME = String.raw`(?<!${WORD})~(?:[A-Za-z_][\w.-]*)?[\\/]`;
 const DRIVE = String.raw`(?<![A-Za-z0-9])[A-Za-z]:[\\/]`;
 /** Windows paths may contain spaces. A word belongs to the path if a backslash follows within a few words. */
