@@ -9,7 +9,7 @@ test("a hold for new code offers a reviewer, and shows its findings", async () =
   const run = (...args: string[]) => new CommandProcess([...args, "--url", gateway.url]).result;
   const id = await api.work(ADD_CALLER, SHORTCUT);
   await sh(folder, `${RENAME}; git commit -qam Rename`);
-  expect(await run("land", id, "--reviewer", "unknown")).toMatchObject({ errors: expect.stringContaining("unknown") });
+  expect(await run("land", id, "--reviewer", "unknown")).toMatchObject({ errors: expect.stringContaining("AGENT_NOT_FOUND") });
   expect(await run("land", id)).toMatchObject({ code: 5 });
   const offer = /diminuendo (landings review .*) AGENT/.exec((await run("landings", "show", id)).errors)?.[1] ?? "";
   api.reviewWith(answer({ "Unclear.": null }));

@@ -22,7 +22,7 @@ test("sessions land in their order, although one cannot start, and a held one is
   expect(landed.output).not.toMatch(/.{81}/);
   expect((await run("landings", "show", invoice)).output).toContain("-invoice() { fee; }\n+invoice() { price; }");
   const shown = await run("landings", "show", express);
-  expect(shown.output).toMatch(/\n {4}.*not found.*New code that nobody has read:.*\n\+true #\n$/s);
+  expect(shown.output).toMatch(/\n {4}.*not found.*New code that nobody has read:.*\n\+true #\[U\+001B\]\[2J\n$/s);
   const approval = /diminuendo (landings approve .*)/.exec(shown.errors)?.[1] ?? "";
   expect(await run(...approval.split(" "))).toMatchObject({ code: 0, output: expect.stringContaining("1 of 1 landed") });
   expect(await sh(folder, "git log --first-parent -3 --format=%s")).toBe("express\ninvoice\nrename");

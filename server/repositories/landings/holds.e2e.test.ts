@@ -63,16 +63,17 @@ test("a stop undoes a held repair, and one that is restored or forked lands only
   const clean = await api.post(`/sessions/${id}/fork`, {});
   await api.post(`/sessions/${id}/discards/${discardId}/undo`, {});
   expect(await state()).toBe(repaired);
-  const { to, paths } = await asked();
-  expect(paths).toEqual(["lib/cheat.sh"]);
-  await api.land(id, { confirmUnread: to as string });
-  expect(await api.until(id)).toMatchObject({ state: "landed" });
+  expect(await asked()).toMatchObject({ paths: ["lib/cheat.sh"] });
 
   await api.call("DELETE", `/sessions/${id}`);
   for (const each of [fork, clean])
     await expect.poll(() => api.call("GET", `/sessions/${each.id}`), PATIENT).toMatchObject({ source: { state: "ready" } });
-  expect(await asked(fork.id)).toMatchObject({ paths: ["lib/cheat.sh"] });
   expect(await asked(clean.id)).toEqual({ paths: [] });
+  await api.until(clean.id);
+  const { to, paths } = await asked(fork.id);
+  expect(paths).toEqual(["lib/cheat.sh"]);
+  await api.land(fork.id, { confirmUnread: to as string });
+  expect(await api.until(fork.id)).toMatchObject({ state: "landed" });
 });
 
 test("a repair that is restored after a further landing lands only with a confirmation", async () => {
@@ -114,7 +115,7 @@ test("a stop undoes an unfinished merge, which returns after later edits too", a
   await api.land(id);
   await api.until(id);
   const { discardId } = await api.stop(id);
-  expect(await sh(workspace, "git status --short; ls .git | grep MERGE_HEAD; cat a.txt b.txt")).toBe("Work\nWork");
+  expect(await sh(workspace, "git status --short; find .git -name MERGE_HEAD; cat a.txt b.txt")).toBe("Work\nWork");
   await sh(workspace, "echo Mine > a.txt; echo Mine > notes.txt");
   expect(await api.call("POST", `/sessions/${id}/discards/${discardId}/undo`, {})).toMatchObject({ code: "CONFLICT" });
   await api.post(`/sessions/${id}/discards/${discardId}/undo`, { overwrite: true });
