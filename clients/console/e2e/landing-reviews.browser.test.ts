@@ -15,14 +15,10 @@ test("a reviewer is chosen in the dialog, is asked again after it has failed, an
   reviewWith("echo Fine");
   await button("Land").click();
   await page.getByLabel("New code in a repair is read by").selectOption("reviewer");
-  await button("Approve and land").click();
+  await page.getByRole("dialog").getByRole("button", { name: "Land", exact: true }).click();
   await page.locator(".landing-bar").getByText("The review has failed").waitFor();
   reviewWith(answer({ "The total ignores the price.": null }));
   await button("Ask a reviewer").click();
-  await page
-    .getByText("without asking")
-    .waitFor({ timeout: 3000 })
-    .catch(() => {}); // screenshot
   await button("Start the review").click();
   await page.locator(".landing-findings").getByText("(blocks the landing): The total ignores the price.").waitFor();
   await expectGoodPage({ page, complaints });
