@@ -1567,6 +1567,8 @@ type LandingsService struct{ client *Client }
 // Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
 // not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
 //
+// Landings that wait for the same folder or server are tested together. Each has its own commit in the base, which moves only to a tested one.
+//
 // It waits for a running review of the session. The test of each reproduced finding has to pass on the merge, unless it is dismissed.
 //
 // If the base of a pull request has moved, the test command tests the new merge. Without a test command, or if the server demands it, the
@@ -1624,6 +1626,16 @@ func (s *LandingsService) Reject(ctx context.Context, sessionID string, landingI
 // `POST /api/v1/sessions/{sessionId}/landings/{landingId}/review`. Requires `session:create` and `session:write` and `session:read`.
 func (s *LandingsService) Review(ctx context.Context, sessionID string, landingID string, body LandingReview, options ...CallOption) (*Landing, error) {
 	return fetch[*Landing](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/landings/{landingId}/review", path: []any{sessionID, landingID}, body: body, statuses: []int{200}, mode: modeSlow, options: options})
+}
+
+// Retry lets a waiting landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
+// although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
+//
+// Fails with `INVALID_STATE` unless the landing is waiting, or if the repository has no test command that it needs.
+//
+// `POST /api/v1/sessions/{sessionId}/landings/{landingId}/retry`. Requires `session:write` and `session:read`.
+func (s *LandingsService) Retry(ctx context.Context, sessionID string, landingID string, options ...CallOption) (*Landing, error) {
+	return fetch[*Landing](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/landings/{landingId}/retry", path: []any{sessionID, landingID}, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // Stop stops a landing. Ends its tests, its repair and the review of that. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`

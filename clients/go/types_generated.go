@@ -407,8 +407,9 @@ const (
 
 // LandingState: State of a landing. The last three are final.
 //
-//   - `queued`: it waits for older landings of the same repository and base.
-//   - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
+//   - `queued`: it waits for other landings of the same repository and base.
+//   - `waiting`: something other than the work prevents it, such as a base whose tests fail. It continues by itself.
+//   - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result, alone or together with other landings.
 //   - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
 //   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
 //   - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
@@ -422,6 +423,7 @@ type LandingState = string
 // Known values of [LandingState].
 const (
 	LandingStateQueued    = "queued"
+	LandingStateWaiting   = "waiting"
 	LandingStateTesting   = "testing"
 	LandingStateReviewing = "reviewing"
 	LandingStateRepairing = "repairing"
@@ -433,7 +435,7 @@ const (
 	LandingStateStopped   = "stopped"
 )
 
-// HoldReason: Reason why a landing is held.
+// HoldReason: Reason why a landing is held or waiting.
 //
 //   - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also the reason if its reviewer has failed, or has given no valid answer.
 //   - `findings`: a review has findings that the agent cannot be asked to repair. `findings` of the landing lists them.
@@ -441,10 +443,12 @@ const (
 //   - `protected_files`: a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
 //   - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
 //   - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
-//   - `base_fails`: the base fails without the work.
-//   - `disk_full`: the gateway's disk was full during a step.
-//   - `setup_failed`: the set-up command has failed twice, so the tests have not run.
-//   - `not_run`: the test command could not start, lacks a program, or was killed.
+//   - `base_fails`: the base fails without the work. The landing waits.
+//   - `timed_out`: the tests of the base exceed their time limit without the work. The landing waits.
+//   - `base_moves`: others have changed the base during three of its test runs. The landing waits, and tries again.
+//   - `disk_full`: the gateway's disk is full. The landing waits, unless that happened during a repair.
+//   - `setup_failed`: the set-up command has failed twice. The landing waits if a server is unreachable, or if the base has the same failure.
+//   - `not_run`: the test command could not start, lacks a program, or was killed. The landing waits if the base has the same failure.
 //   - `no_tests`: after a repair, the test command succeeds without running a test, although it ran some before.
 //   - `flaky`: a test that the work adds has failed, and then passed. Approving the same files accepts that.
 //   - `limit`: the rounds or credits are used up.
@@ -461,6 +465,8 @@ const (
 	HoldReasonRepairFailed   = "repair_failed"
 	HoldReasonChanged        = "changed"
 	HoldReasonBaseFails      = "base_fails"
+	HoldReasonTimedOut       = "timed_out"
+	HoldReasonBaseMoves      = "base_moves"
 	HoldReasonDiskFull       = "disk_full"
 	HoldReasonSetupFailed    = "setup_failed"
 	HoldReasonNotRun         = "not_run"
@@ -2147,8 +2153,9 @@ type LandingStatus struct {
 	ID string `json:"id"`
 	// State of a landing. The last three are final.
 	//
-	//   - `queued`: it waits for older landings of the same repository and base.
-	//   - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
+	//   - `queued`: it waits for other landings of the same repository and base.
+	//   - `waiting`: something other than the work prevents it, such as a base whose tests fail. It continues by itself.
+	//   - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result, alone or together with other landings.
 	//   - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
 	//   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
 	//   - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
@@ -2158,11 +2165,11 @@ type LandingStatus struct {
 	//   - `ready`: the checks of the pull request have passed, and `stopBeforeMerge` leaves it open.
 	//   - `stopped`: it has ended without a merge.
 	State LandingState `json:"state"`
-	// Present while it is held.
+	// Present while it is held or waiting.
 	Reason *HoldReason `json:"reason,omitzero"`
 	// Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text.
 	Message *string `json:"message,omitzero"`
-	// Number of the repairs that have begun since the last approval.
+	// Number of the repairs that have begun since the last approval, without those that only an overtaking landing has made necessary.
 	Round int64 `json:"round"`
 	// Maximum of `round`.
 	MaxRounds int64 `json:"maxRounds"`
@@ -7348,8 +7355,9 @@ type Landing struct {
 	ID string `json:"id"`
 	// State of a landing. The last three are final.
 	//
-	//   - `queued`: it waits for older landings of the same repository and base.
-	//   - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
+	//   - `queued`: it waits for other landings of the same repository and base.
+	//   - `waiting`: something other than the work prevents it, such as a base whose tests fail. It continues by itself.
+	//   - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result, alone or together with other landings.
 	//   - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
 	//   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
 	//   - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
@@ -7359,11 +7367,11 @@ type Landing struct {
 	//   - `ready`: the checks of the pull request have passed, and `stopBeforeMerge` leaves it open.
 	//   - `stopped`: it has ended without a merge.
 	State LandingState `json:"state"`
-	// Present while it is held.
+	// Present while it is held or waiting.
 	Reason *HoldReason `json:"reason,omitzero"`
 	// Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text.
 	Message *string `json:"message,omitzero"`
-	// Number of the repairs that have begun since the last approval.
+	// Number of the repairs that have begun since the last approval, without those that only an overtaking landing has made necessary.
 	Round int64 `json:"round"`
 	// Maximum of `round`.
 	MaxRounds int64 `json:"maxRounds"`
@@ -7397,6 +7405,10 @@ type Landing struct {
 	Reviewer *string `json:"reviewer,omitzero"`
 	// True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none.
 	LacksFixCommand *bool `json:"lacksFixCommand,omitzero"`
+	// Present in reads and lists while it is queued, or has its turn to be tested and merged.
+	Queue *LandingQueue `json:"queue,omitzero"`
+	// Present while it is waiting: the time at which the gateway tries again, unless the cause ends earlier.
+	RetryAt *time.Time `json:"retryAt,omitzero"`
 	// Page of its pull request.
 	PullRequestURL *string `json:"pullRequestUrl,omitzero"`
 	// Number of all its repairs.
@@ -7452,11 +7464,25 @@ type LandingFinding struct {
 	Effect string `json:"effect"`
 }
 
+// LandingQueue: The place of a landing among the others of its repository and base. It names only sessions that the caller may read.
+type LandingQueue struct {
+	// Number of the landings that the gateway tests or merges before it.
+	Ahead int64 `json:"ahead"`
+	// Number of the landings in its present test run or merge, including itself. Absent if it is in none.
+	BatchSize *int64 `json:"batchSize,omitzero"`
+	// The other sessions of that run or merge.
+	TestedWith []string `json:"testedWith" zero:"[]"`
+	// Sessions whose landings it waits for: one that repairs the same files, one that goes first after a failure, or those under test.
+	WaitsFor []string `json:"waitsFor" zero:"[]"`
+	// Estimated end of the test run that it is in or waits for, from the duration of the last one. It can be in the past.
+	TestsEndAt *time.Time `json:"testsEndAt,omitzero"`
+}
+
 // LandingStep: An entry in the history of a landing.
 type LandingStep struct {
 	// Time of the step.
 	At time.Time `json:"at"`
-	// Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command. Values: `approved`, `rejected`, `passed`, `failed`, `flaky`, `fixed`, `repair`, `review`, `pushed`, `rerun`, `held`, `ended`.
+	// Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command. Values: `approved`, `rejected`, `passed`, `failed`, `flaky`, `fixed`, `repair`, `review`, `pushed`, `rerun`, `waiting`, `held`, `ended`.
 	Kind string `json:"kind"`
 	// Description for people.
 	Text string `json:"text"`

@@ -97,7 +97,7 @@ const schema_01f72e10fb4c = {"type":"object","properties":{"type":{"type":"strin
 
 const schema_0345012993e9 = {"type":"string","enum":["own","new"]};
 
-const schema_04c1de0be4c5 = {"type":"string","enum":["queued","testing","reviewing","repairing","checking","merging","held","landed","ready","stopped"]};
+const schema_05a2279957e9 = {"type":"string","enum":["unread","tests_changed","protected_files","findings","repair_failed","changed","base_fails","timed_out","base_moves","disk_full","setup_failed","not_run","no_tests","flaky","limit","checks","blocked"]};
 
 const schema_07c92cbaafdd = {"type":"string","enum":["session:create","session:read","session:write","session:delete","session:delete_own","session:archive","session:steer","session:manage","host:grant","member:read","member:write","member:delete","billing:read","billing:read_own","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
 
@@ -179,7 +179,7 @@ const schema_c4ffc34e39a6 = {"type":"object","properties":{"number":{"type":"int
 
 const schema_cc41be6417b8 = {"type":"string","enum":["inactive","activating","ready","running","waiting","deactivating","error"]};
 
-const schema_d17797f88a15 = {"type":"string","enum":["unread","tests_changed","protected_files","findings","repair_failed","changed","base_fails","disk_full","setup_failed","not_run","no_tests","flaky","limit","checks","blocked"]};
+const schema_cfe5fd2bf17a = {"type":"string","enum":["queued","waiting","testing","reviewing","repairing","checking","merging","held","landed","ready","stopped"]};
 
 const schema_d5d5b60b8c91 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"name":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"ref":{"$ref":"spec://protocol/#/$defs/GitReference"},"state":{"type":"string","enum":["cloning","ready","failed"]}},"required":["owner","name","ref","state"]};
 
@@ -11108,8 +11108,8 @@ if(typeof data1 !== "string"){
 validate_type_LandingStatus.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/LandingState/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((((((((((data1 === "queued") || (data1 === "testing")) || (data1 === "reviewing")) || (data1 === "repairing")) || (data1 === "checking")) || (data1 === "merging")) || (data1 === "held")) || (data1 === "landed")) || (data1 === "ready")) || (data1 === "stopped"))){
-validate_type_LandingStatus.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/LandingState/enum",keyword:"enum",params:{allowedValues: schema_04c1de0be4c5.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((data1 === "queued") || (data1 === "waiting")) || (data1 === "testing")) || (data1 === "reviewing")) || (data1 === "repairing")) || (data1 === "checking")) || (data1 === "merging")) || (data1 === "held")) || (data1 === "landed")) || (data1 === "ready")) || (data1 === "stopped"))){
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/LandingState/enum",keyword:"enum",params:{allowedValues: schema_cfe5fd2bf17a.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -11125,8 +11125,8 @@ if(typeof data2 !== "string"){
 validate_type_LandingStatus.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((((((((((((data2 === "unread") || (data2 === "tests_changed")) || (data2 === "protected_files")) || (data2 === "findings")) || (data2 === "repair_failed")) || (data2 === "changed")) || (data2 === "base_fails")) || (data2 === "disk_full")) || (data2 === "setup_failed")) || (data2 === "not_run")) || (data2 === "no_tests")) || (data2 === "flaky")) || (data2 === "limit")) || (data2 === "checks")) || (data2 === "blocked"))){
-validate_type_LandingStatus.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/enum",keyword:"enum",params:{allowedValues: schema_d17797f88a15.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((((((((data2 === "unread") || (data2 === "tests_changed")) || (data2 === "protected_files")) || (data2 === "findings")) || (data2 === "repair_failed")) || (data2 === "changed")) || (data2 === "base_fails")) || (data2 === "timed_out")) || (data2 === "base_moves")) || (data2 === "disk_full")) || (data2 === "setup_failed")) || (data2 === "not_run")) || (data2 === "no_tests")) || (data2 === "flaky")) || (data2 === "limit")) || (data2 === "checks")) || (data2 === "blocked"))){
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/enum",keyword:"enum",params:{allowedValues: schema_05a2279957e9.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs7 === errors;

@@ -1830,6 +1830,19 @@ export interface LandingsReviewInput {
 
 export type LandingsReviewResult = { status: 200; body: Landing };
 
+export interface LandingsRetryInput {
+  sessionId: SessionId;
+  landingId: LandingId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+}
+
+export type LandingsRetryResult = { status: 200; body: Landing };
+
 export interface LandingsStopInput {
   sessionId: SessionId;
   landingId: LandingId;
@@ -4838,6 +4851,8 @@ export interface LandingsOperations<Call> {
    * Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
    * not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
    *
+   * Landings that wait for the same folder or server are tested together. Each has its own commit in the base, which moves only to a tested one.
+   *
    * It waits for a running review of the session. The test of each reproduced finding has to pass on the merge, unless it is dismissed.
    *
    * If the base of a pull request has moved, the test command tests the new merge. Without a test command, or if the server demands it, the
@@ -4874,6 +4889,14 @@ export interface LandingsOperations<Call> {
    * Fails with `INVALID_STATE` unless the landing is held with the reason `unread`, and with `CONFLICT` if the files have changed since.
    */
   readonly review: (input: LandingsReviewInput, call: Call) => Promise<LandingsReviewResult>;
+
+  /**
+   * Lets a waiting landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
+   * although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
+   *
+   * Fails with `INVALID_STATE` unless the landing is waiting, or if the repository has no test command that it needs.
+   */
+  readonly retry: (input: LandingsRetryInput, call: Call) => Promise<LandingsRetryResult>;
 
   /**
    * Stops a landing. Ends its tests, its repair and the review of that. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`

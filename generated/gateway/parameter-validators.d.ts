@@ -198,6 +198,8 @@ export declare const LandingsReject_path: Validator;
 export declare const LandingsReject_header: Validator;
 export declare const LandingsReview_path: Validator;
 export declare const LandingsReview_header: Validator;
+export declare const LandingsRetry_path: Validator;
+export declare const LandingsRetry_header: Validator;
 export declare const LandingsStop_path: Validator;
 export declare const LandingsStop_header: Validator;
 export declare const FilesList_query: Validator;

@@ -128,6 +128,7 @@ export const PATHS = {
   "Landings.approve": "/api/v1/sessions/{sessionId}/landings/{landingId}/approve",
   "Landings.reject": "/api/v1/sessions/{sessionId}/landings/{landingId}/reject",
   "Landings.review": "/api/v1/sessions/{sessionId}/landings/{landingId}/review",
+  "Landings.retry": "/api/v1/sessions/{sessionId}/landings/{landingId}/retry",
   "Landings.stop": "/api/v1/sessions/{sessionId}/landings/{landingId}/stop",
   "Files.list": "/api/v1/files",
   "Files.usage": "/api/v1/files/usage",

@@ -207,6 +207,7 @@ import type {
   Landing,
   LandingFinding,
   LandingPage,
+  LandingQueue,
   LandingStatus,
   LandingStep,
   LandingUpdated,
@@ -1141,6 +1142,8 @@ export function serializeLanding(value: Landing): string {
   if (value.discardId !== undefined) json += ",\"discardId\":\"" + value.discardId + "\"";
   if (value.reviewer !== undefined) json += ",\"reviewer\":" + JSON.stringify(value.reviewer);
   if (value.lacksFixCommand !== undefined) json += ",\"lacksFixCommand\":" + value.lacksFixCommand;
+  if (value.queue !== undefined) json += ",\"queue\":" + serializeLandingQueue(value.queue);
+  if (value.retryAt !== undefined) json += ",\"retryAt\":\"" + value.retryAt + "\"";
   if (value.pullRequestUrl !== undefined) json += ",\"pullRequestUrl\":" + JSON.stringify(value.pullRequestUrl);
   if (value.usage !== undefined) json += ",\"usage\":" + serializeTurnUsage(value.usage);
   return json + "}";
@@ -2348,6 +2351,13 @@ export function serializeLandingStep(value: LandingStep): string {
 export function serializeLandingFinding(value: LandingFinding): string {
   let json = "{\"reviewId\":\"" + value.reviewId + "\",\"number\":" + jsonNumber(value.number) + ",\"path\":" + JSON.stringify(value.path) + ",\"severity\":\"" + value.severity + "\",\"claim\":" + JSON.stringify(value.claim) + ",\"effect\":\"" + value.effect + "\"";
   if (value.line !== undefined) json += ",\"line\":" + jsonNumber(value.line);
+  return json + "}";
+}
+
+export function serializeLandingQueue(value: LandingQueue): string {
+  let json = "{\"ahead\":" + jsonNumber(value.ahead) + ",\"testedWith\":" + (JSON.stringify(value.testedWith) ?? "null") + ",\"waitsFor\":" + (JSON.stringify(value.waitsFor) ?? "null");
+  if (value.batchSize !== undefined) json += ",\"batchSize\":" + jsonNumber(value.batchSize);
+  if (value.testsEndAt !== undefined) json += ",\"testsEndAt\":\"" + value.testsEndAt + "\"";
   return json + "}";
 }
 

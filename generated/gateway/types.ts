@@ -5088,7 +5088,7 @@ export interface HistoryToolCall {
 }
 
 /**
- * Reason why a landing is held.
+ * Reason why a landing is held or waiting.
  * - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also
  * the reason if its reviewer has failed, or has given no valid answer.
  * - `findings`: a review has findings that the agent cannot be asked to repair. `findings` of the landing lists them.
@@ -5097,10 +5097,12 @@ export interface HistoryToolCall {
  * - `protected_files`: a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
  * - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
  * - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
- * - `base_fails`: the base fails without the work.
- * - `disk_full`: the gateway's disk was full during a step.
- * - `setup_failed`: the set-up command has failed twice, so the tests have not run.
- * - `not_run`: the test command could not start, lacks a program, or was killed.
+ * - `base_fails`: the base fails without the work. The landing waits.
+ * - `timed_out`: the tests of the base exceed their time limit without the work. The landing waits.
+ * - `base_moves`: others have changed the base during three of its test runs. The landing waits, and tries again.
+ * - `disk_full`: the gateway's disk is full. The landing waits, unless that happened during a repair.
+ * - `setup_failed`: the set-up command has failed twice. The landing waits if a server is unreachable, or if the base has the same failure.
+ * - `not_run`: the test command could not start, lacks a program, or was killed. The landing waits if the base has the same failure.
  * - `no_tests`: after a repair, the test command succeeds without running a test, although it ran some before.
  * - `flaky`: a test that the work adds has failed, and then passed. Approving the same files accepts that.
  * - `limit`: the rounds or credits are used up.
@@ -5108,7 +5110,7 @@ export interface HistoryToolCall {
  * - `blocked`: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server
  * is unreachable for 6 hours, or if a required review is missing for 7 days.
  */
-export type HoldReason = "unread" | "tests_changed" | "protected_files" | "findings" | "repair_failed" | "changed" | "base_fails" | "disk_full" | "setup_failed" | "not_run" | "no_tests" | "flaky" | "limit" | "checks" | "blocked";
+export type HoldReason = "unread" | "tests_changed" | "protected_files" | "findings" | "repair_failed" | "changed" | "base_fails" | "timed_out" | "base_moves" | "disk_full" | "setup_failed" | "not_run" | "no_tests" | "flaky" | "limit" | "checks" | "blocked";
 
 /** Something that acts in a member's name. */
 export interface Holding {
@@ -6299,6 +6301,10 @@ export interface JournalData {
   "landing.created": LandingEntry;
   /** A landing waits for a person. */
   "landing.held": LandingEntry;
+  /** A landing has begun to wait for something other than its work. There is one entry for each cause. */
+  "landing.waiting": LandingEntry;
+  /** Somebody has asked a waiting landing to run its tests again. */
+  "landing.retried": LandingEntry;
   /** A held landing was approved again. */
   "landing.approved": LandingEntry;
   /** The repair of a held landing was rejected, and the agent tries again. */
@@ -6621,11 +6627,11 @@ export interface KeyRotation {
 export interface Landing {
   id: LandingId;
   state: LandingState;
-  /** Present while it is held. */
+  /** Present while it is held or waiting. */
   reason?: HoldReason;
   /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text. */
   message?: ErrorMessage;
-  /** Number of the repairs that have begun since the last approval. */
+  /** Number of the repairs that have begun since the last approval, without those that only an overtaking landing has made necessary. */
   round: Count;
   /** Maximum of `round`. */
   maxRounds: Count;
@@ -6664,6 +6670,10 @@ export interface Landing {
   reviewer?: AgentType;
   /** True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none. */
   lacksFixCommand?: boolean;
+  /** Present in reads and lists while it is queued, or has its turn to be tested and merged. */
+  queue?: LandingQueue;
+  /** Present while it is waiting: the time at which the gateway tries again, unless the cause ends earlier. */
+  retryAt?: Instant;
   /** Page of its pull request. */
   pullRequestUrl?: string;
   /** Number of all its repairs. */
@@ -6691,7 +6701,7 @@ export interface LandingEntry {
   landingId: LandingId;
   /** User who has approved it last. */
   approvedBy: UserId;
-  /** Present if it is held. */
+  /** Present if it is held or waiting. */
   reason?: HoldReason;
 }
 
@@ -6727,6 +6737,20 @@ export interface LandingPage {
   nextCursor: Cursor | null;
 }
 
+/** The place of a landing among the others of its repository and base. It names only sessions that the caller may read. */
+export interface LandingQueue {
+  /** Number of the landings that the gateway tests or merges before it. */
+  ahead: Count;
+  /** Number of the landings in its present test run or merge, including itself. Absent if it is in none. */
+  batchSize?: Count;
+  /** The other sessions of that run or merge. */
+  testedWith: SessionId[];
+  /** Sessions whose landings it waits for: one that repairs the same files, one that goes first after a failure, or those under test. */
+  waitsFor: SessionId[];
+  /** Estimated end of the test run that it is in or waits for, from the duration of the last one. It can be in the past. */
+  testsEndAt?: Instant;
+}
+
 /** Request body for rejecting the repair of a held landing. */
 export interface LandingRejection {
   /** Tells the agent what was wrong with the repair, or what to do instead. */
@@ -6741,8 +6765,10 @@ export interface LandingReview {
 
 /**
  * State of a landing. The last three are final.
- * - `queued`: it waits for older landings of the same repository and base.
- * - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
+ * - `queued`: it waits for other landings of the same repository and base.
+ * - `waiting`: something other than the work prevents it, such as a base whose tests fail. It continues by itself.
+ * - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result, alone or together
+ * with other landings.
  * - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
  * - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
  * - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
@@ -6752,17 +6778,17 @@ export interface LandingReview {
  * - `ready`: the checks of the pull request have passed, and `stopBeforeMerge` leaves it open.
  * - `stopped`: it has ended without a merge.
  */
-export type LandingState = "queued" | "testing" | "reviewing" | "repairing" | "checking" | "merging" | "held" | "landed" | "ready" | "stopped";
+export type LandingState = "queued" | "waiting" | "testing" | "reviewing" | "repairing" | "checking" | "merging" | "held" | "landed" | "ready" | "stopped";
 
 /** The progress of a landing. */
 export interface LandingStatus {
   id: LandingId;
   state: LandingState;
-  /** Present while it is held. */
+  /** Present while it is held or waiting. */
   reason?: HoldReason;
   /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text. */
   message?: ErrorMessage;
-  /** Number of the repairs that have begun since the last approval. */
+  /** Number of the repairs that have begun since the last approval, without those that only an overtaking landing has made necessary. */
   round: Count;
   /** Maximum of `round`. */
   maxRounds: Count;
@@ -6773,7 +6799,7 @@ export interface LandingStep {
   /** Time of the step. */
   at: Instant;
   /** Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command. */
-  kind: "approved" | "rejected" | "passed" | "failed" | "flaky" | "fixed" | "repair" | "review" | "pushed" | "rerun" | "held" | "ended";
+  kind: "approved" | "rejected" | "passed" | "failed" | "flaky" | "fixed" | "repair" | "review" | "pushed" | "rerun" | "waiting" | "held" | "ended";
   /** Description for people. */
   text: ErrorMessage;
   /** Excerpt of the output of a failed test run or fix command. Lists of landings omit it. */

@@ -22,8 +22,10 @@ union LandingWay {
 
 /**
  * State of a landing. The last three are final.
- * - `queued`: it waits for older landings of the same repository and base.
- * - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
+ * - `queued`: it waits for other landings of the same repository and base.
+ * - `waiting`: something other than the work prevents it, such as a base whose tests fail. It continues by itself.
+ * - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result, alone or together
+ *   with other landings.
  * - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
  * - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
  * - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
@@ -35,6 +37,7 @@ union LandingWay {
  */
 union LandingState {
   "queued",
+  "waiting",
   "testing",
   "reviewing",
   "repairing",
@@ -47,7 +50,7 @@ union LandingState {
 }
 
 /**
- * Reason why a landing is held.
+ * Reason why a landing is held or waiting.
  * - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also
  *   the reason if its reviewer has failed, or has given no valid answer.
  * - `findings`: a review has findings that the agent cannot be asked to repair. `findings` of the landing lists them.
@@ -56,10 +59,12 @@ union LandingState {
  * - `protected_files`: a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
  * - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
  * - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
- * - `base_fails`: the base fails without the work.
- * - `disk_full`: the gateway's disk was full during a step.
- * - `setup_failed`: the set-up command has failed twice, so the tests have not run.
- * - `not_run`: the test command could not start, lacks a program, or was killed.
+ * - `base_fails`: the base fails without the work. The landing waits.
+ * - `timed_out`: the tests of the base exceed their time limit without the work. The landing waits.
+ * - `base_moves`: others have changed the base during three of its test runs. The landing waits, and tries again.
+ * - `disk_full`: the gateway's disk is full. The landing waits, unless that happened during a repair.
+ * - `setup_failed`: the set-up command has failed twice. The landing waits if a server is unreachable, or if the base has the same failure.
+ * - `not_run`: the test command could not start, lacks a program, or was killed. The landing waits if the base has the same failure.
  * - `no_tests`: after a repair, the test command succeeds without running a test, although it ran some before.
  * - `flaky`: a test that the work adds has failed, and then passed. Approving the same files accepts that.
  * - `limit`: the rounds or credits are used up.
@@ -75,6 +80,8 @@ union HoldReason {
   "repair_failed",
   "changed",
   "base_fails",
+  "timed_out",
+  "base_moves",
   "disk_full",
   "setup_failed",
   "not_run",
@@ -90,13 +97,13 @@ model LandingStatus {
   id: LandingId;
   state: LandingState;
 
-  /** Present while it is held. */
+  /** Present while it is held or waiting. */
   reason?: HoldReason;
 
   /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text. */
   message?: ErrorMessage;
 
-  /** Number of the repairs that have begun since the last approval. */
+  /** Number of the repairs that have begun since the last approval, without those that only an overtaking landing has made necessary. */
   round: Count;
 
   /** Maximum of `round`. */
@@ -206,7 +213,7 @@ model LandingStep {
   at: Instant;
 
   /** Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command. */
-  kind: "approved" | "rejected" | "passed" | "failed" | "flaky" | "fixed" | "repair" | "review" | "pushed" | "rerun" | "held" | "ended";
+  kind: "approved" | "rejected" | "passed" | "failed" | "flaky" | "fixed" | "repair" | "review" | "pushed" | "rerun" | "waiting" | "held" | "ended";
 
   /** Description for people. */
   text: ErrorMessage;
@@ -228,6 +235,24 @@ model LandingFinding {
    * - `blocking`: it keeps the work from landing. Approving the held landing dismisses it.
    */
   effect: "listed" | "pending" | "fixed" | "blocking";
+}
+
+/** The place of a landing among the others of its repository and base. It names only sessions that the caller may read. */
+model LandingQueue {
+  /** Number of the landings that the gateway tests or merges before it. */
+  ahead: Count;
+
+  /** Number of the landings in its present test run or merge, including itself. Absent if it is in none. */
+  batchSize?: Count;
+
+  /** The other sessions of that run or merge. */
+  testedWith: SessionId[];
+
+  /** Sessions whose landings it waits for: one that repairs the same files, one that goes first after a failure, or those under test. */
+  waitsFor: SessionId[];
+
+  /** Estimated end of the test run that it is in or waits for, from the duration of the last one. It can be in the past. */
+  testsEndAt?: Instant;
 }
 
 /** Approved work on its way into the base. */
@@ -283,6 +308,12 @@ model Landing {
   /** True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none. */
   lacksFixCommand?: boolean;
 
+  /** Present in reads and lists while it is queued, or has its turn to be tested and merged. */
+  queue?: LandingQueue;
+
+  /** Present while it is waiting: the time at which the gateway tries again, unless the cause ends earlier. */
+  retryAt?: Instant;
+
   /** Page of its pull request. */
   pullRequestUrl?: string;
 
@@ -324,7 +355,7 @@ model LandingEntry {
   /** User who has approved it last. */
   approvedBy: UserId;
 
-  /** Present if it is held. */
+  /** Present if it is held or waiting. */
   reason?: HoldReason;
 }
 
@@ -338,6 +369,14 @@ model LandingEntries {
   /** A landing waits for a person. */
   @withoutContent
   `landing.held`: LandingEntry;
+
+  /** A landing has begun to wait for something other than its work. There is one entry for each cause. */
+  @withoutContent
+  `landing.waiting`: LandingEntry;
+
+  /** Somebody has asked a waiting landing to run its tests again. */
+  @withoutContent
+  `landing.retried`: LandingEntry;
 
   /** A held landing was approved again. */
   @withoutContent
@@ -377,6 +416,8 @@ interface Landings {
    *
    * Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
    * not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
+   *
+   * Landings that wait for the same folder or server are tested together. Each has its own commit in the base, which moves only to a tested one.
    *
    * It waits for a running review of the session. The test of each reproduced finding has to pass on the merge, unless it is dismissed.
    *
@@ -463,6 +504,19 @@ interface Landings {
     ErrorCode.INSUFFICIENT_CREDITS, ErrorCode.BUDGET_EXCEEDED
   )
   review(@path sessionId: SessionId, @path landingId: LandingId, ...SlowRequest, @body body: LandingReview): Landing | InProgress | Problem;
+
+  /**
+   * Lets a waiting landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
+   * although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
+   *
+   * Fails with `INVALID_STATE` unless the landing is waiting, or if the repository has no test command that it needs.
+   */
+  @post
+  @route("/sessions/{sessionId}/landings/{landingId}/retry")
+  @permission(Permission.sessionWrite, Permission.sessionRead)
+  @sessionScoped
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.INVALID_STATE)
+  retry(@path sessionId: SessionId, @path landingId: LandingId, ...IdempotentRequest): Landing | Problem;
 
   /**
    * Stops a landing. Ends its tests, its repair and the review of that. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`

@@ -106,7 +106,11 @@ export class JournalWatch {
       case "turn.failed":
         return isInterimEnd(entry) ? [] : this.#workEnded(tenantId, entry, data as TurnEndData, absent);
       case "landing.held":
-        return this.#landingHeld(tenantId, entry);
+      case "landing.waiting":
+        return [...(await this.#holdEnded(tenantId, entry)), ...(await this.#landingHeld(tenantId, entry))];
+      case "landing.landed":
+      case "landing.ready":
+      case "landing.retried":
       case "landing.approved":
       case "landing.rejected":
       case "landing.reviewer_chosen":
@@ -160,9 +164,9 @@ export class JournalWatch {
     const held = JSON.parse(data) as JournalData["landing.held"];
     const landing = await this.#options.landings.read({ tenantId, landingId: held.landingId });
     const session = landing && (await readSession(this.#options.storage, tenantId, landing.sessionId));
-    if (session === null || landing?.phase !== "held") return [];
+    if (session === null || landing?.reason === undefined) return [];
     // Chats would render the agent's words as markup.
-    const text = `The landing is held. ${landing.message?.split(QUOTE_OPENING, 1)[0]}`;
+    const text = `The landing ${landing.phase === "held" ? "is held" : "waits, and continues by itself"}. ${landing.message?.split(QUOTE_OPENING, 1)[0]}`;
     const recipients = await this.#recipientsOfHold(tenantId, session, held.approvedBy);
     return recipients.flatMap((userId) => notify({ userId, kind: "landingHeld", title: session.name, text, subject, key }));
   }
@@ -184,7 +188,7 @@ export class JournalWatch {
 
   async #holdEnded(tenantId: string, entry: StoredEntry): Promise<Statement[]> {
     const held = await this.#landingEntryBefore(tenantId, entry);
-    if (held?.type !== "landing.held") return [];
+    if (held?.type !== "landing.held" && held?.type !== "landing.waiting") return [];
     const { approvedBy } = JSON.parse(held.data) as JournalData["landing.held"];
     const session = await readSession(this.#options.storage, tenantId, entry.subject.slice("sessions/".length));
     const recipients = session === null ? [] : await this.#recipientsOfHold(tenantId, session, approvedBy);
@@ -193,7 +197,7 @@ export class JournalWatch {
 
   async #isDuringLanding(tenantId: string, entry: StoredEntry): Promise<boolean> {
     const last = await this.#landingEntryBefore(tenantId, entry);
-    return ["landing.created", "landing.approved", "landing.rejected", "landing.reviewer_chosen"].includes(last?.type ?? "");
+    return last !== undefined && !["landing.held", "landing.landed", "landing.ready", "landing.stopped"].includes(last.type);
   }
 
   async #landingEntryBefore(

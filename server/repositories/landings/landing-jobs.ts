@@ -10,9 +10,10 @@ import { lastingFailure } from "../jobs/job-failure.ts";
 import { COMMAND_JOB, SHORT_JOB, TURN_JOB } from "../jobs/job-kinds.ts";
 import { announcer, runWhile } from "../jobs/job-parts.ts";
 import { onTestWorker, withTestRuns } from "../test-runs/test-worker.ts";
-import type { LandingEvent } from "./landing-machine.ts";
-import type { LandingParts } from "./landing-parts.ts";
-import { ADMIT_JOB, ANNOUNCE_JOB, admitNext, FIX_JOB, STEP_JOB, type StepInput, TEST_JOB } from "./landing-store.ts";
+import type { LandingEvent } from "./landing-events.ts";
+import type { LandingParts, StepRequest } from "./landing-parts.ts";
+import { effectsOf, planOf } from "./landing-queue.ts";
+import { ADMIT_JOB, type AdmitInput, ANNOUNCE_JOB, admitNext, FIX_JOB, STEP_JOB, type StepInput, TEST_JOB } from "./landing-store.ts";
 import type { Landings } from "./landings.ts";
 import { SETTLE_MS } from "./pull-request-rules.ts";
 import { hasEnded, type StoredLanding } from "./stored-landing.ts";
@@ -28,25 +29,32 @@ const MIN_DELAY_MS = 2000;
 const MAX_DELAY_MS = 300_000;
 /** A review is read from the gateway's own storage, so asking often is cheap. */
 const MAX_REVIEW_DELAY_MS = 10_000;
+/** The same bound for asking whether a red base has a new commit. */
+const MAX_BASE_DELAY_MS = 60_000;
 
-export function stepJobs(parts: LandingParts): JobDefinition<StepInput>[] {
+export function stepRuns(parts: LandingParts): LandingParts["runStep"] {
   // An attempt can outlive the gateway that has asked for it. The next one has to see its result.
   const attempts = new SerialQueue();
-  const run = parts.sessions.owners.define<StepInput, LandingEvent | null>(STEP_JOB, (session, key, signal) =>
+  const run = parts.sessions.owners.define<StepRequest, LandingEvent | null>(STEP_JOB, (session, key, signal) =>
     attempts.run(`${key.landingId}.${key.step}`, async () => (await import("./steps/run-phase.ts")).runPhase(parts, session, key, signal)),
   );
-  const work: StepWork = (key, context) => {
-    const exists = () => parts.store.isAt({ tenantId: key.tenantId, landingId: key.landingId });
+  return (key, given) => {
+    const { tenantId, landingId } = key;
+    const exists = () => parts.store.isAt({ tenantId, landingId });
     // The queue must not wait for a hook of a deleted session.
-    return runWhile(parts, context, exists, (signal, deleted) => untilAborted(run(key, signal), deleted));
+    return runWhile(parts, { tenantId, signal: given }, exists, (signal, deleted) => untilAborted(run(key, signal), deleted));
   };
+}
+
+export function stepJobs(parts: LandingParts): JobDefinition<StepInput>[] {
+  const work: StepWork = (key, { signal }) => parts.runStep(key, signal);
   // A stop ends the fix command, like a test run.
   const fix: StepWork = (key, context) =>
     runWhile(
       parts,
       context,
       () => parts.store.isAt(key),
-      (signal) => run(key, signal),
+      (signal) => parts.runStep(key, signal),
     );
   return [
     { ...TURN_JOB, type: STEP_JOB, ...stepHandlers(parts, work) },
@@ -73,24 +81,33 @@ export function testJob(parts: LandingParts): JobDefinition<StepInput> {
     if (event.type !== "tests_passed" || !landing.findings?.some(({ effect }) => effect !== "listed")) return event;
     return (await import("./steps/findings.ts")).testFindings(parts, key.tenantId, landing, event, signal);
   });
-  const work: StepWork = (key, context) =>
-    runWhile(
-      parts,
-      context,
-      () => parts.store.isAt(key),
-      (signal) => test(key, signal),
-    );
+  const work: StepWork = async (key, context) => {
+    const { store } = parts;
+    const members = (await store.read(key))?.candidate?.members ?? [];
+    const isWhole = async () => (await Promise.all([key, ...members].map((each) => store.isAt({ ...key, ...each })))).every(Boolean);
+    // A batch that has lost a member cannot be merged, so its run would be wasted.
+    const event = await runWhile(parts, context, isWhole, (signal) => test(key, signal)).catch(async (error: unknown) => {
+      if (await isWhole()) throw error;
+      return null;
+    });
+    return (await isWhole()) ? event : { type: "regrouped" };
+  };
   return { ...COMMAND_JOB, type: TEST_JOB, ...stepHandlers(parts, work) };
 }
 
-export function admitJob({ store }: LandingParts): JobDefinition<{ queue: string }> {
+export function admitJob({ store }: LandingParts): JobDefinition<AdmitInput> {
   return {
     ...SHORT_JOB,
     type: ADMIT_JOB,
-    async run({ queue }, { tenantId }) {
-      const landingId = await store.nextIn(tenantId, queue);
-      const isDeleted = landingId !== undefined && (await store.apply({ tenantId, landingId }, { type: "admitted" })) === null;
-      return isDeleted ? admitNext(queue) : [];
+    async run({ queue, causeId }, { tenantId }) {
+      const cause = causeId === undefined ? null : await store.read({ tenantId, landingId: causeId });
+      for (const [{ id }, event] of cause === null ? [] : effectsOf(cause, await store.queue(tenantId, queue)))
+        await store.apply({ tenantId, landingId: id }, event);
+      for (const [{ id, step }, event] of planOf(await store.queue(tenantId, queue))) {
+        // The deletion of a session adds no job.
+        if ((await store.apply({ tenantId, landingId: id, step }, event)) === null) return admitNext(queue);
+      }
+      return [];
     },
   };
 }
@@ -130,7 +147,11 @@ function stepHandlers(parts: LandingParts, work: StepWork): Pick<JobDefinition<S
 }
 
 /** The delay grows with the time for which nothing has changed. */
-function retryDelay({ phase, waiting, pushed, updatedAt }: StoredLanding, now: number): number {
+function retryDelay({ phase, waiting, pushed, updatedAt, delay }: StoredLanding, now: number): number {
+  if (phase === "wait" && delay !== undefined) {
+    const forBase = delay.base === undefined ? Number.POSITIVE_INFINITY : Math.min((now - updatedAt) / 5, MAX_BASE_DELAY_MS);
+    return Math.round(Math.max(Math.min(delay.until - now, forBase), MIN_DELAY_MS));
+  }
   const most = phase === "await_review" || phase === "review" ? MAX_REVIEW_DELAY_MS : MAX_DELAY_MS;
   const least = phase === "watch" || pushed?.usesQueue ? SETTLE_MS : MIN_DELAY_MS;
   return Math.round(Math.min(Math.max((now - (waiting?.since ?? updatedAt)) / 5, least), most));

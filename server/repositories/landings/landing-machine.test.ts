@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { advance, beginLanding, type LandingEvent } from "./landing-machine.ts";
+import type { LandingEvent } from "./landing-events.ts";
+import { advance, beginLanding } from "./landing-machine.ts";
 import { type Candidate, hasEnded, type StoredLanding } from "./stored-landing.ts";
 
 const workOf = (head: string) => ({ head, checkpoint: head, files: head });

@@ -1,15 +1,17 @@
 /* Decides the steps of a landing. Pure. */
-import type { HoldReason, LandingFinding, LandingStep, TurnUsage } from "../../../generated/gateway/types.ts";
+import type { HoldReason } from "../../../generated/gateway/types.ts";
 import { toMicros } from "../../billing/credits.ts";
 import { safeMessage, truncate } from "../../core/security/error-message.ts";
 import { isoTime } from "../../core/util/text.ts";
 import { addUsage, costOf } from "../../sessions/api/background/turn-outcome.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
+import type { LandingEvent, Note, WaitLimit } from "./landing-events.ts";
+import { testingMessage } from "./landing-queue.ts";
 import {
   type Approval,
-  type Candidate,
   candidateOf,
   clearedOf,
+  type DelayReason,
   hasEnded,
   type Phase,
   type Postponed,
@@ -17,78 +19,28 @@ import {
   type Repair,
   type StoredLanding,
   settledOf,
-  type Unread,
+  targetOf,
   type Work,
 } from "./stored-landing.ts";
 
-export type Note = Omit<LandingStep, "at">;
-
-/** Facts that any event can add to a landing. */
-interface Facts {
-  readonly notes?: readonly Note[];
-  /** Replaces the known findings. */
-  readonly findings?: readonly LandingFinding[];
-  /** Usage of a review that has ended with the event. */
-  readonly addedUsage?: TurnUsage | undefined;
-}
-
-/** The result of a step, or the request of a person. */
-export type LandingEvent = Facts &
-  (
-    | { readonly type: "approved"; readonly approval: Approval }
-    | {
-        readonly type: "rejected";
-        readonly requester: Approval["requester"];
-        readonly comment: string;
-        readonly discardId?: string | undefined;
-      }
-    | { readonly type: "admitted" }
-    | {
-        readonly type: "prepared";
-        readonly candidate: Candidate;
-        readonly conflicts: readonly string[];
-        readonly areCommitted?: true;
-        /** With conflicts: whether the two sides explain the earlier repairs, so that the next one is compared with their result. */
-        readonly isExplained?: boolean;
-      }
-    | { readonly type: "fixed"; readonly work?: Work; readonly isCleared?: boolean; readonly unread?: Unread }
-    | { readonly type: "review_running" }
-    | { readonly type: "review_ended" }
-    | { readonly type: "findings_read" }
-    | { readonly type: "reviewer_chosen"; readonly reviewer: string; readonly requester: Approval["requester"] }
-    | { readonly type: "review_passed" }
-    | { readonly type: "tests_passed" }
-    | { readonly type: "needs_repair"; readonly repair: Repair }
-    | { readonly type: "repair_paused"; readonly message: string | undefined }
-    | { readonly type: "spent"; readonly usage: TurnUsage | undefined; readonly answer?: string }
-    | { readonly type: "counted"; readonly cost: number }
-    | { readonly type: "repaired"; readonly work: Work; readonly tree: string }
-    | { readonly type: "pushed"; readonly work: Work; readonly url: string }
-    | { readonly type: "checks_restarted"; readonly names: readonly string[] }
-    | { readonly type: "checks_passed"; readonly usesQueue: boolean }
-    | { readonly type: "checks_changed" }
-    | { readonly type: "base_moved"; readonly needsPush?: boolean }
-    | { readonly type: "sending" }
-    | { readonly type: "merged"; readonly commit?: string | undefined; readonly message?: string | undefined }
-    | { readonly type: "waiting"; readonly message: string; readonly key?: string; readonly limit?: WaitLimit }
-    | { readonly type: "held"; readonly reason: HoldReason; readonly message: string }
-    | { readonly type: "stop_requested"; readonly message: string; readonly stopsTurn: boolean; readonly discardId?: string | undefined }
-    | { readonly type: "abandoned"; readonly message: string }
-  );
-
-/** The time after which an unchanged wait becomes a hold. */
-export interface WaitLimit {
-  readonly ms: number;
-  readonly reason: HoldReason;
-}
-
-const WORKING: readonly Phase[] = ["await_review", "review", "prepare", "fix", "test", "repair", "push", "watch", "merge"];
+const WORKING: readonly Phase[] = ["await_review", "wait", "review", "prepare", "fix", "test", "repair", "push", "watch", "merge"];
 
 /** The phases in which an event has an effect. Those that are not listed apply in all of `WORKING`. */
 const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
   approved: ["held"],
   rejected: ["held"],
+  retried: ["wait"],
   admitted: ["queue"],
+  placed: ["queue"],
+  offered: ["queue"],
+  enlisted: ["queue"],
+  findings_read: [...WORKING, "queue"],
+  requeued: ["prepare"],
+  regrouped: ["test", "merge"],
+  overtaken: [...WORKING, "queue"],
+  delayed: ["queue", "prepare", "fix", "test", "review", "watch"],
+  resumed: ["wait"],
+  run_started: ["test"],
   prepared: ["prepare"],
   review_ended: ["await_review"],
   reviewer_chosen: ["held"],
@@ -112,6 +64,17 @@ const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
 export const DEFAULT_WAIT: WaitLimit = { ms: 6 * 3_600_000, reason: "blocked" };
 /** Time for which a waiting landing keeps the lane, in ms. A host needs some seconds after each merge to check the next pull request. */
 const LANE_WAIT_MS = 20_000;
+/** The first and the longest time after which a landing tries again, in seconds. The time doubles in between. */
+const DELAYS: Readonly<Record<DelayReason, readonly [first: number, most: number]>> = {
+  base_fails: [300, 6 * 3600],
+  timed_out: [1800, 6 * 3600],
+  base_moves: [15, 300],
+  disk_full: [5, 120],
+  setup_failed: [15, 900],
+  not_run: [15, 900],
+};
+/** Number of tested merges that others may make outdated before the landing reports it. */
+const MAX_MOVES = 3;
 const MAX_STEPS = 100;
 const MAX_REJECTIONS = 5;
 /** Length to which the message of a hold is truncated if the agent's words follow. */
@@ -143,7 +106,8 @@ export function beginLanding(fields: NewLanding, now: number): StoredLanding {
 export function advance(before: StoredLanding, event: LandingEvent, now: number): StoredLanding {
   if (!(PHASES[event.type] ?? WORKING).includes(before.phase)) return before;
   const landing = { ...structuredClone(before), updatedAt: now };
-  for (const each of event.notes ?? []) note(landing, each);
+  if (event.type !== "delayed" || !isSameDelay(before, event)) for (const each of event.notes ?? []) note(landing, each);
+  if (event.paths !== undefined) landing.paths = event.paths;
   if (event.findings !== undefined) landing.findings = event.findings;
   if (event.addedUsage !== undefined) landing.usage = landing.usage ? addUsage(landing.usage, event.addedUsage) : event.addedUsage;
   apply(landing, event);
@@ -163,12 +127,46 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
     case "rejected":
       reject(landing, event);
       break;
+    case "retried":
+      Object.assign(landing, { approval: { ...landing.approval, ...event.settings }, testedTree: undefined });
+      note(landing, { kind: "rerun", text: "The tests run again on request." });
+      askAgain(landing);
+      break;
+    case "placed":
+      Object.assign(landing, { isBatched: event.isBatched, message: event.message && safeMessage(event.message) });
+      break;
+    case "offered":
+      landing.offer = event.offer;
+      break;
+    case "enlisted":
+      enter(landing, "merge");
+      Object.assign(landing, { candidate: event.candidate, entry: event.entry, isSent: true });
+      break;
+    case "requeued":
+      landing.needsTurn = event.hasConflicts;
+      enter(landing, "queue");
+      break;
+    case "regrouped":
+    case "resumed":
+      restart(landing);
+      break;
+    case "unchanged":
+      break;
+    case "overtaken":
+      landing.isOvertaken = true;
+      break;
+    case "delayed":
+      delay(landing, event);
+      break;
+    case "run_started":
+      landing.testsEndAt = landing.updatedAt + event.expectedMs;
+      break;
     case "admitted":
       landing.hasLane = true;
       enter(landing, "prepare");
       break;
     case "prepared":
-      landing.candidate = event.candidate;
+      Object.assign(landing, { candidate: event.candidate, needsTurn: false });
       if (event.conflicts.length > 0) resolveConflicts(landing, event);
       else if (event.candidate.unread === undefined) clearWork(landing);
       else if (landing.approval.fixCommand === undefined) proceed(landing);
@@ -195,7 +193,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       testFindingsFirst(landing);
       break;
     case "tests_passed":
-      landing.testedTree = candidateOf(landing).tree;
+      landing.testedTree = targetOf(landing);
       proceed(landing);
       break;
     case "needs_repair":
@@ -203,6 +201,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       break;
     case "repair_paused":
       if (event.message !== undefined) landing.waiting = undefined;
+      landing.isPaused = event.message !== undefined;
       landing.message = safeMessage(event.message ?? landing.repair?.summary ?? "");
       break;
     case "spent":
@@ -231,8 +230,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       enter(landing, "watch");
       break;
     case "base_moved":
-      if (event.needsPush) changePushed(landing, { result: "outdated" });
-      restart(landing);
+      followBase(landing, event.needsPush === true);
       break;
     case "sending":
       send(landing);
@@ -245,10 +243,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       wait(landing, event);
       break;
     case "held":
-      if (landing.repair !== undefined && !landing.repair.hasRun) landing.repairs--;
-      // A set-up rejects a lock file that is outdated.
-      if (landing.phase === "test" && event.reason === "setup_failed") fixFirst(landing, { reason: event.reason, message: event.message });
-      else hold(landing, event.reason, event.message);
+      meetObstacle(landing, event);
       break;
     case "stop_requested":
       landing.discardId = event.discardId;
@@ -280,18 +275,65 @@ function reject(landing: StoredLanding, { requester, comment, discardId }: Landi
 function resume(landing: StoredLanding, work: Work, decision: Note): void {
   Object.assign(landing, { work, settled: work, cleared: work.head, round: 0, earlierCost: costOf(landing.usage) });
   landing.testedTree = undefined;
-  landing.fixTried = undefined;
   landing.answer = undefined;
   landing.candidate = undefined;
   landing.findings = undefined;
+  landing.deferredAt = undefined;
+  landing.isOvertaken = undefined;
   changePushed(landing, { result: "outdated" });
   note(landing, decision);
+  askAgain(landing);
+}
+
+/** A person who continues a landing gets new test runs, and hears of a lasting cause again. */
+function askAgain(landing: StoredLanding): void {
+  Object.assign(landing, { askedAt: landing.updatedAt, delay: undefined, moves: undefined, fixTried: undefined });
   restart(landing);
 }
 
-/** A pull request takes the lane only after its checks, and never if the host has a merge queue. */
-function needsLane({ way, pushed, work }: StoredLanding): boolean {
-  return way !== "pull_request" || (pushed?.commit === work.head && pushed.result === "passed" && !pushed.usesQueue);
+function meetObstacle(landing: StoredLanding, { reason, message }: LandingEvent & { type: "held" }): void {
+  const { phase, repair } = landing;
+  if (reason === "disk_full" && !repair?.hasRun) {
+    // The other phases may have done a part of their work, which only a further attempt completes.
+    if (phase === "prepare" || phase === "test" || phase === "review") delay(landing, { reason, message });
+    else wait(landing, { type: "waiting", message, limit: { ...DEFAULT_WAIT, reason } });
+    return;
+  }
+  if (repair !== undefined && !repair.hasRun) landing.repairs--;
+  // A set-up rejects a lock file that is outdated.
+  if (phase === "test" && reason === "setup_failed") fixFirst(landing, { reason, message });
+  else hold(landing, reason, message);
+}
+
+type Delay = Pick<LandingEvent & { type: "delayed" }, "reason" | "message" | "base">;
+
+/** Leaves the queue until a cause outside of the work may have ended. */
+function delay(landing: StoredLanding, cause: Delay): void {
+  const { reason, message, base } = cause;
+  const count = landing.delay?.reason === reason ? landing.delay.count + 1 : 0;
+  const [first, most] = DELAYS[reason];
+  if (!isSameDelay(landing, cause)) note(landing, { kind: "waiting", text: message });
+  enter(landing, "wait", message);
+  if (landing.phase !== "wait") return;
+  const until = landing.updatedAt + 1000 * Math.min(first * 2 ** count, most);
+  Object.assign(landing, { reason, fixTried: undefined, delay: { reason, base, count, until } });
+}
+
+function isSameDelay({ delay: last }: StoredLanding, { reason, base }: Delay): boolean {
+  return last?.reason === reason && last.base?.commit === base?.commit;
+}
+
+function followBase(landing: StoredLanding, needsPush: boolean): void {
+  if (needsPush) changePushed(landing, { result: "outdated" });
+  else landing.moves = (landing.moves ?? 0) + 1;
+  const message = `Others keep changing ${landing.base} before the tests have ended. Land their work through the gateway, or pause it.`;
+  if (needsPush || (landing.moves ?? 0) < MAX_MOVES) restart(landing);
+  else delay(landing, { reason: "base_moves", message });
+}
+
+/** A pull request takes the lane to begin its turn, and after its checks unless the host has a merge queue. */
+function needsLane({ way, pushed, work, needsTurn }: StoredLanding): boolean {
+  return needsTurn === true || way !== "pull_request" || (pushed?.commit === work.head && pushed.result === "passed" && !pushed.usesQueue);
 }
 
 /** Git itself rejects a write to a base that has moved, so repeating one needs no lane. */
@@ -321,9 +363,10 @@ function clearWork(landing: StoredLanding): void {
 /** Begins the first phase that the candidate still needs. Only cleared work is pushed or merged. */
 function proceed(landing: StoredLanding): void {
   const { way, pushed, work, approval, testedTree } = landing;
-  const { tree, unread } = candidateOf(landing);
+  const { tree, unread, members = [] } = candidateOf(landing);
   const isPushed = pushed?.commit === work.head && pushed.result !== "outdated";
-  if (approval.tests.command !== null && testedTree !== tree) enter(landing, "test", `Running ${approval.tests.command}`);
+  if (approval.tests.command !== null && testedTree !== targetOf(landing))
+    enter(landing, "test", testingMessage(landing, members.length + 1));
   else if (unread !== undefined && landing.options.reviewer !== undefined) beginReview(landing);
   else if (unread !== undefined)
     hold(landing, "unread", `The repair has changes that nobody has read, in ${abbreviatedPaths(unread.paths)}.`);
@@ -351,16 +394,18 @@ function beginReview(landing: StoredLanding): void {
 function testFindingsFirst(landing: StoredLanding): void {
   if (!landing.findings?.some(({ effect }) => effect === "pending")) return;
   landing.testedTree = undefined;
-  if (landing.phase !== "prepare") restart(landing);
+  if (landing.phase !== "prepare" && landing.phase !== "queue") restart(landing);
 }
 
 function resolveConflicts(landing: StoredLanding, { conflicts, areCommitted, isExplained }: LandingEvent & { type: "prepared" }): void {
   if (isExplained) landing.cleared = landing.work.head;
+  landing.hasTurn = true;
   landing.conflicted = [...new Set([...(landing.conflicted ?? []), ...conflicts])];
   const cause = areCommitted ? "Conflict markers were committed" : `The work conflicted with ${landing.base}`;
   const named = abbreviatedPaths(conflicts.map((path) => JSON.stringify(path)));
   const prompt = areCommitted ? `Resolve the conflicts whose markers are still in ${named}. Keep the intent of both sides.` : "";
-  (areCommitted ? beginRepair : fixFirst)(landing, { summary: `${cause} in ${abbreviatedPaths(conflicts)}.`, prompt });
+  const isFree = landing.isOvertaken === true && !areCommitted;
+  (areCommitted ? beginRepair : fixFirst)(landing, { summary: `${cause} in ${abbreviatedPaths(conflicts)}.`, prompt, isFree });
 }
 
 /** The fix command gets one attempt for each commit of the base and each repair, so that it cannot loop. */
@@ -396,10 +441,15 @@ function endFix(landing: StoredLanding, { work, isCleared, unread }: LandingEven
 
 function beginRepair(landing: StoredLanding, repair: Repair): void {
   const { round, options, usage } = landing;
-  if (round >= options.maxRounds) hold(landing, "limit", `No repair is left (${round} of ${options.maxRounds} used). ${repair.summary}`);
+  if (repair.mayWait && landing.deferredAt === undefined) {
+    landing.deferredAt = landing.updatedAt;
+    enter(landing, "queue");
+  } else if (round >= options.maxRounds && !repair.isFree)
+    hold(landing, "limit", `No repair is left (${round} of ${options.maxRounds} used). ${repair.summary}`);
   else if (costOf(usage) >= costLimit(landing)) hold(landing, "limit", `The cost limit is reached. ${repair.summary}`);
   else {
-    landing.round++;
+    if (!repair.isFree) landing.round++;
+    Object.assign(landing, { hasTurn: true, isOvertaken: undefined, delay: undefined });
     landing.repairs++;
     if (repair.comments?.length) landing.forComments = { ...repair, isDue: false };
     landing.answer = undefined;
@@ -448,7 +498,7 @@ function changePushed({ pushed }: StoredLanding, fields: Partial<StoredLanding["
 function wait(landing: StoredLanding, { message, key = "", limit = DEFAULT_WAIT }: LandingEvent & { type: "waiting" }): void {
   const now = landing.updatedAt;
   const since = landing.waiting?.key === key ? landing.waiting.since : now;
-  Object.assign(landing, { waiting: { key, since }, message: safeMessage(message) });
+  Object.assign(landing, { waiting: { key, since }, message: safeMessage(message), isPaused: limit.isForPerson });
   if (now - since >= LANE_WAIT_MS) landing.hasLane = false;
   // A held landing would not notice the result of its merge.
   if (now - since >= limit.ms && !landing.isSent) hold(landing, limit.reason, message);
@@ -477,7 +527,13 @@ function enter(landing: StoredLanding, wanted: Phase, text?: string): void {
     waiting: undefined,
     repair: undefined,
     postponed: undefined,
+    offer: undefined,
+    entry: undefined,
+    isBatched: undefined,
+    isPaused: undefined,
+    testsEndAt: undefined,
   });
+  if (phase === "held" || phase === "wait") landing.hasTurn = undefined;
   landing.hasLane &&= needsLane(landing) && (phase === "prepare" || phase === "fix" || phase === "test" || phase === "merge");
   const place = landing.commit === undefined ? landing.base : `${landing.base}, as commit ${landing.commit.slice(0, 10)}`;
   const result = phase === "ready" ? "The pull request stays open." : `The work is in ${place}.`;

@@ -9,16 +9,24 @@ import type { repositoriesModule } from "../repositories-module.ts";
 import type { Reviews } from "../reviews/reviews.ts";
 import type { TestRuns } from "../test-runs/test-runs-module.ts";
 import type { EndedRun } from "../test-runs/test-worker.ts";
+import type { LandingEvent } from "./landing-events.ts";
 import type { LandingKey, LandingStore } from "./landing-store.ts";
-import type { StoredLanding } from "./stored-landing.ts";
+import type { Candidate, Entry, StoredLanding } from "./stored-landing.ts";
 
 type DeliveryServices = ReturnType<typeof repositoriesModule>["delivery"];
+
+export interface StepRequest extends SessionKey, Required<LandingKey> {
+  /** Set if a leader asks a member of its batch to prepare its merge. */
+  readonly enlisting?: { readonly leader: Entry["leader"]; readonly candidate: Candidate; readonly note: string };
+}
 
 /** Services that the endpoints and jobs of landings share. */
 export interface LandingParts extends JobParts, TestRuns, DeliveryServices {
   readonly store: LandingStore;
   readonly reviews: Reviews;
   readonly automationCosts: AutomationCosts;
+  /** Does the present phase of a landing on the owner of its session. Returns null if it has left the step, or has ended. */
+  readonly runStep: (request: StepRequest, signal: AbortSignal) => Promise<LandingEvent | null>;
   /** Runs the fix command of a landing on a tree of its session's store, on a worker. */
   readonly runFix: (request: SessionKey & Required<LandingKey> & { readonly tree: string }, signal: AbortSignal) => Promise<EndedRun>;
 }

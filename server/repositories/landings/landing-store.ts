@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { LandingStatus } from "../../../generated/gateway/types.ts";
-import { addJob, runJobNow } from "../../core/jobs/add-job.ts";
+import { addJob, runJobNow, runJobsNow } from "../../core/jobs/add-job.ts";
 import type { JobType } from "../../core/jobs/job.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Person } from "../../core/request/membership.ts";
@@ -10,8 +10,10 @@ import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import { IS_VISIBLE } from "../../core/storage/session-visibility.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
-import { advance, type LandingEvent } from "./landing-machine.ts";
+import type { LandingEvent } from "./landing-events.ts";
+import { advance } from "./landing-machine.ts";
 import { hasEnded, queueOf, type StoredLanding, statusOf } from "./stored-landing.ts";
+import { doubtFailure } from "./test-memory.ts";
 
 export interface LandingKey {
   readonly tenantId: string;
@@ -27,6 +29,12 @@ export interface StepInput extends Pick<StoredLanding, "sessionId" | "step"> {
   readonly isGivenUp?: true;
 }
 
+export interface AdmitInput {
+  readonly queue: string;
+  /** ID of a landing that has landed, or whose wait is over. */
+  readonly causeId?: string;
+}
+
 /** The request that causes a change. */
 export interface Cause {
   readonly actor: Actor;
@@ -40,10 +48,12 @@ export const STEP_JOB: JobType<StepInput> = "landing.step";
 export const TEST_JOB: JobType<StepInput> = "landing.test";
 /** Does the phase `fix` on the owner of the session. It counts among the jobs that run commands. */
 export const FIX_JOB: JobType<StepInput> = "landing.fix";
-/** Gives a free lane to the oldest landing that waits for it. */
-export const ADMIT_JOB: JobType<{ queue: string }> = "landing.admit";
+/** Gives a free lane to the next landing, and updates the others of the queue. */
+export const ADMIT_JOB: JobType<AdmitInput> = "landing.admit";
 /** Appends `landing.updated`, and updates `landing` of the session. */
 export const ANNOUNCE_JOB: JobType<{ sessionId: string; landing: LandingStatus }> = "landing.announce";
+
+const DECISIONS = ["approved", "rejected", "reviewer_chosen", "retried"] as const;
 
 /** Stores landings. Each change is committed together with the jobs that follow from it. */
 export class LandingStore {
@@ -92,11 +102,19 @@ export class LandingStore {
     return rows.map(({ document }) => JSON.parse(document) as StoredLanding).filter(({ approval }) => approval.requester.userId === userId);
   }
 
-  /** Returns the ID of the oldest landing that waits for the lane of a queue; undefined if there is none, or the lane is taken. */
-  async nextIn(tenantId: string, queue: string): Promise<string | undefined> {
-    const sql = "SELECT id, phase, has_lane FROM landings WHERE queue = ? ORDER BY number";
-    const rows = await this.#query<Pick<StoredLanding, "id" | "phase"> & { has_lane: number }>(tenantId, sql, [queue]);
-    return rows.some((row) => row.has_lane === 1) ? undefined : rows.find(({ phase }) => phase === "queue")?.id;
+  /** Lists the open landings of a queue, oldest first. */
+  async queue(tenantId: string, queue: string): Promise<StoredLanding[]> {
+    const rows = await this.#query<{ document: string }>(tenantId, "SELECT document FROM landings WHERE queue = ? ORDER BY number", [
+      queue,
+    ]);
+    return rows.map(({ document }) => JSON.parse(document) as StoredLanding);
+  }
+
+  /** Returns the IDs of those sessions in a queue that a member can see. */
+  async visibleIn({ tenantId, userId }: Person, queue: string): Promise<Set<string>> {
+    // @reads sessions: a queue must not name private ones.
+    const sql = `SELECT session_id FROM landings WHERE queue = ? AND (SELECT ${IS_VISIBLE} FROM sessions WHERE sessions.id = session_id)`;
+    return new Set((await this.#query<{ session_id: string }>(tenantId, sql, [queue, userId, userId])).map((row) => row.session_id));
   }
 
   async insert(tenantId: string, landing: StoredLanding, cause: Cause): Promise<void> {
@@ -117,7 +135,7 @@ export class LandingStore {
       const sql =
         "UPDATE landings SET queue = ?, phase = ?, has_lane = ?, step = ?, document = ?, version = version + 1 WHERE id = ? AND version = ?";
       const update = { sql, params: [...valuesOf(after), version], expectChanges: 1 };
-      await storage.transact({ kind: "registry", tenantId: key.tenantId }, [update, ...consequences(before, after, cause)]);
+      await storage.transact({ kind: "registry", tenantId: key.tenantId }, [update, ...consequences(before, after, cause, event)]);
       return after;
     };
     return this.#changes.run(key.landingId, () => retryOnConflict(change));
@@ -136,8 +154,8 @@ export class LandingStore {
 }
 
 /** Only these jobs hand out the lane of a queue, and they run one after the other. */
-export function admitNext(queue: string): Statement[] {
-  return addJob({ type: ADMIT_JOB, input: { queue }, lane: `landings/${queue}` });
+export function admitNext(queue: string, causeId?: string): Statement[] {
+  return addJob({ type: ADMIT_JOB, input: omitUndefined({ queue, causeId }), lane: `landings/${queue}` });
 }
 
 function valuesOf(landing: StoredLanding): SqlValue[] {
@@ -145,29 +163,43 @@ function valuesOf(landing: StoredLanding): SqlValue[] {
   return [hasEnded(phase) ? null : queueOf(landing), phase, Number(hasLane), step, JSON.stringify(landing), id];
 }
 
-function consequences(before: StoredLanding | null, after: StoredLanding, { actor, also }: Cause): Statement[] {
+function consequences(before: StoredLanding | null, after: StoredLanding, { actor, also }: Cause, event?: LandingEvent): Statement[] {
   const { id: landingId, sessionId, step, phase } = after;
   const [queue, landing, isNewStep] = [queueOf(after), statusOf(after), step !== before?.step];
   const job = { type: phase === "test" ? TEST_JOB : phase === "fix" ? FIX_JOB : STEP_JOB, dedupeKey: `${landingId}.${step}` };
-  const statements = [...(also?.(after, before) ?? []), ...(isNewStep ? entriesOf(before, after, actor) : [])];
+  const statements = [...(also?.(after, before) ?? []), ...(isNewStep ? entriesOf(before, after, actor, event) : [])];
   if (!isDeepStrictEqual(landing, before && statusOf(before))) {
     statements.push(...addJob({ type: ANNOUNCE_JOB, input: { sessionId, landing }, lane: `landings/${sessionId}` }));
   }
   if (isNewStep && !["queue", "held", "ready"].includes(phase))
     statements.push(...addJob({ ...job, input: { landingId, sessionId, step, queue } }));
   if (!isNewStep && after.stop !== undefined && before?.stop === undefined) statements.push(runJobNow(job));
-  if (phase === "queue" || before?.phase === "queue" || (before?.hasLane && !after.hasLane)) statements.push(...admitNext(queue));
-  return statements;
+  return [...statements, ...(before === null ? admitNext(queue) : queueConsequences(before, after, event))];
+}
+
+function queueConsequences(before: StoredLanding, after: StoredLanding, event: LandingEvent | undefined): Statement[] {
+  const isNewStep = after.step !== before.step;
+  if (!isNewStep && after.hasLane === before.hasLane && !after.isPaused === !before.isPaused) return [];
+  const isDue = event?.type === "retried" || (event?.type === "resumed" && event.cause === "time");
+  const releases = event?.type === "retried" || (event?.type === "resumed" && event.cause !== "queue");
+  const base = isDue ? before.delay?.base : undefined;
+  // The members of its batch wait for the result of the write.
+  const members = isNewStep && before.phase === "merge" ? (before.candidate?.members ?? []) : [];
+  return [
+    ...(base === undefined ? [] : [doubtFailure(after.repositoryId, base.tree)]),
+    ...members.map(({ landingId }) => runJobsNow({ type: STEP_JOB, keyPrefix: `${landingId}.` })),
+    ...admitNext(queueOf(after), isNewStep && (after.phase === "landed" || releases) ? after.id : undefined),
+  ];
 }
 
 /** The subject of an entry is the session, so that it is as private as that is. */
-function entriesOf(before: StoredLanding | null, after: StoredLanding, actor: Actor): Statement[] {
+function entriesOf(before: StoredLanding | null, after: StoredLanding, actor: Actor, event: LandingEvent | undefined): Statement[] {
   const { id: landingId, sessionId, phase, reason, approval } = after;
   const isResult = phase === "held" || phase === "landed" || phase === "ready" || phase === "stopped";
-  if (!isResult && before !== null && before.phase !== "held") return [];
-  const kind = after.steps.at(-1)?.kind;
-  const decision = kind === "rejected" ? kind : kind === "review" ? "reviewer_chosen" : "approved";
-  const type = `landing.${isResult ? phase : before === null ? "created" : decision}` as const;
+  const decision = event === undefined ? "created" : DECISIONS.find((each) => each === event.type);
+  const name = isResult ? phase : phase === "wait" && after.delay?.count === 0 ? "waiting" : decision;
+  if (name === undefined) return [];
+  const type = `landing.${name}` as const;
   const audited = (landing: StoredLanding) => ({
     state: statusOf(landing).state,
     base: landing.base,

@@ -34,3 +34,28 @@ export const LANDING_TABLES = {
   ALTER TABLE sessions ADD COLUMN landing TEXT;
 `,
 } as const;
+
+/** The table in which landings remember their test runs. */
+export const TEST_RESULT_TABLE = {
+  database: "registry",
+  version: 34,
+  part: 6,
+  sql: `
+  CREATE TABLE test_results (
+    repository_id TEXT NOT NULL,
+    -- Digest of the commands and of the sandbox's rules.
+    conditions TEXT NOT NULL,
+    tree TEXT NOT NULL,
+    -- The session whose landing has run the tests.
+    session_id TEXT NOT NULL REFERENCES sessions (id) ON DELETE CASCADE,
+    -- 0 after a pass.
+    failures INTEGER NOT NULL,
+    ended_at INTEGER NOT NULL,
+    duration INTEGER NOT NULL,
+    -- The output and status, as JSON.
+    document TEXT NOT NULL,
+    PRIMARY KEY (repository_id, conditions, tree)
+  ) STRICT;
+  CREATE INDEX test_results_by_session ON test_results (session_id);
+`,
+} as const;

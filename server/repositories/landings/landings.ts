@@ -136,6 +136,19 @@ export class Landings {
     });
   }
 
+  retry(call: SessionCall, landingId: string, cause: Cause): Promise<StoredLanding> {
+    return this.#approving(call.session, async () => {
+      const before = await this.find(call, landingId);
+      const notWaiting = new GatewayError("INVALID_STATE", "The landing is not waiting. To test a held one again, approve it.");
+      if (before.phase !== "wait") throw notWaiting;
+      await this.#admit(call, before);
+      const key = { tenantId: call.membership.tenantId, landingId, step: before.step };
+      const after = await this.#parts.store.apply(key, { type: "retried", settings: await this.#settingsFor(call, before) }, cause);
+      if (after === null) throw notWaiting;
+      return after;
+    });
+  }
+
   async stop(call: SessionCall, landingId: string, cause: Cause): Promise<StoredLanding> {
     const end = async ({ message = "", discardId }: Undoing) => {
       const event = { type: "stop_requested", message: `It was stopped on request. ${message}`, stopsTurn: true, discardId } as const;
@@ -242,27 +255,34 @@ export class Landings {
     return requester;
   }
 
+  async #settingsFor(
+    { membership: { tenantId } }: SessionCall,
+    { repositoryId, way, options }: Terms,
+  ): Promise<Pick<Approval, "tests" | "fixCommand">> {
+    const { repositories } = this.#parts;
+    const tests = await readTestSettings(repositories, tenantId, repositoryId);
+    if (tests.command === null && (way !== "pull_request" || options.allowNoChecks)) {
+      throw new GatewayError("INVALID_STATE", "The repository has no test command, so nothing would test the merge. Set one first.");
+    }
+    return { tests, fixCommand: (await repositories.read(tenantId, repositoryId))?.fixCommand ?? undefined };
+  }
+
   /** @param commit commits the files, once the caller is admitted */
   async #approvalOf(
     call: SessionCall,
     terms: Terms,
     commit: (workspace: LandingWorkspace, own: SessionCall) => Promise<Work>,
   ): Promise<Approval> {
-    const [{ session, membership }, { way, options }] = [call, terms];
+    const { session } = call;
     const requester = await this.#admit(call, terms);
-    const { repositories } = this.#parts;
-    const tests = await readTestSettings(repositories, membership.tenantId, terms.repositoryId);
-    if (tests.command === null && (way !== "pull_request" || options.allowNoChecks)) {
-      throw new GatewayError("INVALID_STATE", "The repository has no test command, so nothing would test the merge. Set one first.");
-    }
-    const fixCommand = (await repositories.read(membership.tenantId, terms.repositoryId))?.fixCommand ?? undefined;
+    const settings = await this.#settingsFor(call, terms);
     await session.scope.admit(call);
     // The commit must not store its response under the idempotency key of this request.
     const own = await memberCall(this.#parts, session, requester, terms.id);
     const workspace = new LandingWorkspace(this.#parts, session, terms);
     // A landing waits for a server that is down, but not for a branch that does not exist.
     const base = await workspace.fetchBase().catch(orElse(null, "INTEGRATION_UNAVAILABLE"));
-    return { ...(await commit(workspace, own)), requester, tests, fixCommand, base: base?.commit };
+    return { ...(await commit(workspace, own)), requester, ...settings, base: base?.commit };
   }
 }
 

@@ -2,14 +2,15 @@
 import type { PullRequestCheck, SessionPullRequest } from "../../../generated/gateway/types.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
 import { digest } from "../pull-requests/feedback/feedback.ts";
-import { DEFAULT_WAIT, type LandingEvent, type Note, type WaitLimit } from "./landing-machine.ts";
+import type { LandingEvent, Note, WaitLimit } from "./landing-events.ts";
+import { DEFAULT_WAIT } from "./landing-machine.ts";
 import type { StoredLanding } from "./stored-landing.ts";
 
 /** Time between two reads of a pull request, in ms. Its checks must be the same in two reads, because they appear one after the other. */
 export const SETTLE_MS = 10_000;
 const FOR_START: WaitLimit = { ms: 600_000, reason: "checks" };
 const FOR_END: WaitLimit = { ...DEFAULT_WAIT, reason: "checks" };
-const FOR_REVIEW: WaitLimit = { ...DEFAULT_WAIT, ms: 7 * 86_400_000 };
+const FOR_REVIEW: WaitLimit = { ...DEFAULT_WAIT, ms: 7 * 86_400_000, isForPerson: true };
 
 /** Returns a value that changes with the checks and with the host's consent to the merge. */
 export function conditionKey({ commit, checks, merge }: SessionPullRequest): string {

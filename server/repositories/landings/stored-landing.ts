@@ -3,6 +3,7 @@ import type {
   HoldReason,
   Landing,
   LandingFinding,
+  LandingQueue,
   LandingState,
   LandingStatus,
   LandingStep,
@@ -17,6 +18,7 @@ import type { Requester } from "../../sessions/api/background/member-call.ts";
 import { commitSubject } from "../../sessions/git/store-queries.ts";
 import { isFinalLandingState } from "../../sessions/session-record.ts";
 import type { Tip } from "../branch/branch-tips.ts";
+import type { Author } from "../folders/user-git.ts";
 import type { TestSettings } from "../test-runs/test-settings.ts";
 
 /** Length of a subject that the strictest convention accepts. */
@@ -28,6 +30,7 @@ const FOR_PULL_REQUESTS = ["stopBeforeMerge", "allowNoChecks", "bots", "title", 
 /** The state that clients see in each phase. */
 const STATES = {
   queue: "queued",
+  wait: "waiting",
   await_review: "reviewing",
   prepare: "testing",
   fix: "testing",
@@ -83,6 +86,42 @@ export interface Candidate {
   unread?: Unread | undefined;
   /** Whether a fix command, which the repository lacks, could probably resolve its conflicts or write its new code. */
   readonly isFixable?: boolean;
+  /** Digest of everything besides the files that affects a test run. Only landings with the same one share runs and their results. */
+  readonly conditions?: string;
+  /** The landings that are tested and merged on top of it, in their order. */
+  readonly members?: readonly Member[];
+}
+
+/** A queued landing in the batch of another one, its leader. It belongs to the batch as long as it stays at this step. */
+export interface Member extends Pick<StoredLanding, "sessionId" | "step"> {
+  readonly landingId: string;
+  readonly head: string;
+  /** The files after its merge. */
+  readonly tree: string;
+}
+
+/** The result of preparing a queued landing for a batch. */
+export interface Offer {
+  /** The commit of the base against which its work was checked. */
+  readonly base: string;
+  /** Those of its candidate; undefined if it needs a run of its own. */
+  readonly conditions?: string | undefined;
+}
+
+/** The merge commit that a leader writes for a member. */
+export interface Entry {
+  /** The leader may write the base as long as it stays at this step. */
+  readonly leader: { readonly landingId: string; readonly step: number };
+  readonly message: string;
+  readonly author: Author;
+}
+
+export type DelayReason = Extract<HoldReason, "base_fails" | "timed_out" | "base_moves" | "disk_full" | "setup_failed" | "not_run">;
+
+/** A base that has the same failure without the work. */
+export interface FailedBase {
+  readonly commit: string;
+  readonly tree: string;
 }
 
 /** A task for the session's agent. */
@@ -96,6 +135,10 @@ export interface Repair {
   /** Digests of the comments in the prompt. */
   readonly comments?: readonly string[];
   readonly feedbackIds?: readonly string[];
+  /** Whether the queue has other landings that may remove the cause. */
+  readonly mayWait?: boolean;
+  /** Whether it uses no round. */
+  readonly isFree?: boolean;
 }
 
 /** The repair or the hold that follows the fix command, unless that changes something. */
@@ -127,6 +170,31 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   step: number;
   /** Whether it is the one landing of its queue that may merge. */
   hasLane: boolean;
+  /** Files that the work changes; undefined until it is prepared. */
+  paths?: readonly string[];
+  /** Whether it has begun to repair, so that landings which change the same files wait for it. */
+  hasTurn?: boolean | undefined;
+  /** Whether it has conflicts, and waits for its turn to repair them. */
+  needsTurn?: boolean;
+  /** Whether it waits for a person or a usage limit. Others may then pass it. */
+  isPaused?: boolean | undefined;
+  /** Whether another landing has merged the same files since its last repair began. */
+  isOvertaken?: true | undefined;
+  /** Time at which it went behind the other landings, because its tests failed. That happens once for each approval. */
+  deferredAt?: number | undefined;
+  offer?: Offer | undefined;
+  isBatched?: boolean | undefined;
+  entry?: Entry | undefined;
+  /** Estimated end of its present test run. */
+  testsEndAt?: number | undefined;
+  /** Time at which a person has last continued it. Earlier failures of its files do not count. */
+  askedAt?: number;
+  /** Its last wait outside of the queue. `count` is the number of earlier ones with the same reason. */
+  delay?:
+    | { readonly reason: DelayReason; readonly base?: FailedBase | undefined; readonly count: number; readonly until: number }
+    | undefined;
+  /** Number of its tested merges that the base has made outdated. */
+  moves?: number | undefined;
   reason?: HoldReason | undefined;
   message?: string | undefined;
   /** The condition that the phase waits on, and the time since which it has not changed. */
@@ -200,6 +268,12 @@ export function candidateOf({ candidate }: StoredLanding): Candidate {
   return candidate;
 }
 
+/** Returns the tree that the base is to have: that of the last landing in the batch. */
+export function targetOf(landing: StoredLanding): string {
+  const { tree, members } = candidateOf(landing);
+  return members?.at(-1)?.tree ?? tree;
+}
+
 export function clearedOf({ cleared, approval }: StoredLanding): string {
   return cleared ?? approval.head;
 }
@@ -208,17 +282,18 @@ export function settledOf({ settled, approval: { head, checkpoint, files } }: St
   return settled ?? { head, checkpoint, files };
 }
 
-export function statusOf({ id, phase, reason, message, round, options }: StoredLanding): LandingStatus {
-  return { id, state: STATES[phase], ...omitUndefined({ reason, message }), round, maxRounds: options.maxRounds };
+export function statusOf({ id, phase, reason, message, round, options, isBatched }: StoredLanding): LandingStatus {
+  return { id, state: isBatched ? "testing" : STATES[phase], ...omitUndefined({ reason, message }), round, maxRounds: options.maxRounds };
 }
 
-export function presentLanding(landing: StoredLanding): Landing {
+export function presentLanding(landing: StoredLanding, queue?: LandingQueue): Landing {
   const { sessionId, repositoryId, way, base, approval, commit, pullRequestUrl, repairs, usage, phase, candidate } = landing;
   const unread = phase === "repair" || hasEnded(phase) ? undefined : candidate?.unread;
   return {
     ...statusOf(landing),
     ...{ sessionId, repositoryId, subject: commitSubject(landing.options.commitMessage), way, base, repairs },
-    ...omitUndefined({ reviewer: landing.options.reviewer, commit, pullRequestUrl, usage, discardId: landing.discardId }),
+    ...omitUndefined({ reviewer: landing.options.reviewer, commit, pullRequestUrl, usage, discardId: landing.discardId, queue }),
+    ...(phase === "wait" && landing.delay && { retryAt: isoTime(landing.delay.until) }),
     ...(phase === "landed" && candidate?.approvedTree && { repaired: { from: candidate.approvedTree, to: candidate.tree } }),
     ...(unread && { unread: { from: unread.from, to: unread.to, tree: landing.work.files } }),
     ...(landing.findings?.length && { findings: [...landing.findings] }),

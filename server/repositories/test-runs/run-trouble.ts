@@ -16,3 +16,11 @@ export async function unlessDiskFull(folder: string, result: TestRunResult): Pro
   const areFull = await Promise.all([folder, tmpdir()].map((each) => hasMetFullDisk(each, text)));
   return areFull.includes(true) ? { ...result, ...DISK_FULL } : result;
 }
+
+const UNREACHABLE =
+  /\b(ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ECONNRESET|ETIMEDOUT|ENETUNREACH|E50[234]|FETCH_50[234])\b|could ?n[o']t (resolve (host|proxy)|connect to)|failure in name resolution|name or service not known|no such host|connection (refused|reset|timed out)|network is unreachable|i\/o timeout|50[234]:? (service (temporarily )?unavailable|bad gateway|gateway time-?out)|too many 50[234] error|got 50[234]\b/i;
+
+/** Whether the output of a package manager says that a server was down. Pure. */
+export function reportsUnreachable(output: string): boolean {
+  return UNREACHABLE.test(output);
+}

@@ -63,6 +63,15 @@ export class TestRunner {
     return { ...record, agentType };
   }
 
+  /** Returns a JSON value that is equal for sessions whose code may run in each other's tests, with the same result. */
+  async conditionsOf(tenantId: string, { agentType, restrictions, source, projectId }: SessionRecord): Promise<unknown> {
+    const isolation = this.#policy.isolationOf(agentType, restrictions?.hosts);
+    const reach = isolation
+      ? [isolation.sharesNetwork, isolation.hosts]
+      : (await this.#services.catalogues.of(tenantId, agentType)).runsCommands(agentType);
+    return [reach, restrictions, source?.forkCommit, projectId];
+  }
+
   /** Resolves when all processes of the run have ended. Never rejects. The caller bounds the number of concurrent runs. */
   async run(request: TestRunRequest): Promise<TestRunResult> {
     const signal = AbortSignal.any([request.signal, this.#stop.signal]);

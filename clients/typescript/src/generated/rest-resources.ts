@@ -1486,6 +1486,17 @@ export interface LandingsReviewParams {
   readonly body: LandingReview;
 }
 
+export interface LandingsRetryParams {
+  readonly sessionId: SessionId;
+  readonly landingId: LandingId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+}
+
 export interface LandingsStopParams {
   readonly sessionId: SessionId;
   readonly landingId: LandingId;
@@ -4867,6 +4878,8 @@ export class LandingsRest {
    * Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
    * not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
    *
+   * Landings that wait for the same folder or server are tested together. Each has its own commit in the base, which moves only to a tested one.
+   *
    * It waits for a running review of the session. The test of each reproduced finding has to pass on the merge, unless it is dismissed.
    *
    * If the base of a pull request has moved, the test command tests the new merge. Without a test command, or if the server demands it, the
@@ -4930,6 +4943,18 @@ export class LandingsRest {
    */
   review(input: LandingsReviewParams, options?: RequestOptions): Promise<Answer<Landing>> {
     return this.#rest.request<Landing>({"method":"POST","path":"/api/v1/sessions/{sessionId}/landings/{landingId}/review","body":"json","isSlow":true,"headers":{"idempotencyKey":"idempotency-key","prefer":"prefer"}}, input, options);
+  }
+
+  /**
+   * Lets a waiting landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
+   * although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
+   *
+   * Fails with `INVALID_STATE` unless the landing is waiting, or if the repository has no test command that it needs.
+   *
+   * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/landings/{landingId}/retry`.
+   */
+  retry(input: LandingsRetryParams, options?: RequestOptions): Promise<Answer<Landing>> {
+    return this.#rest.request<Landing>({"method":"POST","path":"/api/v1/sessions/{sessionId}/landings/{landingId}/retry","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**

@@ -60,6 +60,8 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "session.tests_started": "ran the tests of the session",
   "landing.created": "started to land the session",
   "landing.held": "held the landing of the session",
+  "landing.waiting": "let the landing of the session wait",
+  "landing.retried": "tested the landing of the session again",
   "landing.rejected": "rejected the repair in the landing of the session",
   "landing.approved": "continued the landing of the session",
   "landing.reviewer_chosen": "chose a reviewer for the landing of the session",

@@ -7,7 +7,7 @@ import { Suite } from "../../reviews/proof.ts";
 import { landingFixPrompt } from "../../reviews/review-texts.ts";
 import { isInfluenced, presentFinding, type StoredReview } from "../../reviews/stored-review.ts";
 import { testRunsOf } from "../../test-runs/test-worker.ts";
-import type { LandingEvent, Note, WaitLimit } from "../landing-machine.ts";
+import type { LandingEvent, Note, WaitLimit } from "../landing-events.ts";
 import type { LandingParts } from "../landing-parts.ts";
 import { candidateOf, type StoredLanding } from "../stored-landing.ts";
 import type { Step } from "./step.ts";

@@ -6,12 +6,13 @@ import { type MergedTree, mergeTree } from "../../../sessions/changes/trees.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import { treeOf } from "../../../sessions/git/store-queries.ts";
 import { abbreviatedPaths, overlay } from "../../git-commands.ts";
+import { reportsUnreachable } from "../../test-runs/run-trouble.ts";
 import { MAX_OUTPUT_LENGTH, withoutMiddle } from "../../test-runs/verdicts/feedback-prompt.ts";
-import type { LandingEvent, Note } from "../landing-machine.ts";
+import type { LandingEvent, Note } from "../landing-events.ts";
 import { candidateOf, clearedOf, subjectWith, type Unread } from "../stored-landing.ts";
 import { type Conflict, resolveConflicts } from "./fix-input.ts";
 import { expectUnprotected } from "./guard.ts";
-import { editedByOthers, expectUnchanged, Hold, type Step } from "./step.ts";
+import { Delay, editedByOthers, expectUnchanged, Hold, type Step } from "./step.ts";
 
 interface FixStep extends Step {
   readonly store: CheckpointStore;
@@ -95,6 +96,7 @@ async function run({ parts, key, landing, session, store, notes, signal }: FixSt
   const { written, cause, message = "", output } = await parts.runFix({ ...key, sessionId: landing.sessionId, tree }, signal);
   if (cause === "disk_full") throw new Hold("blocked", message);
   if (written === undefined) {
+    if (reportsUnreachable(output)) throw new Delay("setup_failed", "The fix command cannot reach a server, such as a package registry.");
     const text = `The fix command failed. ${message}`.trimEnd();
     notes.push({ kind: "failed", text, output: withoutMiddle(withoutEscapes(output), MAX_OUTPUT_LENGTH) });
     return null;

@@ -2,7 +2,7 @@ import type { SessionPullRequest } from "../../../../generated/gateway/types.ts"
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { merge } from "../../pull-requests/pull-request-actions.ts";
-import type { LandingEvent } from "../landing-machine.ts";
+import type { LandingEvent } from "../landing-events.ts";
 import { unfinishedChecks, unmetRule } from "../pull-request-rules.ts";
 import { candidateOf } from "../stored-landing.ts";
 import { BASE_MOVED, beginWrite, testedCommit } from "./merge.ts";

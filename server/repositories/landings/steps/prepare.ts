@@ -1,10 +1,17 @@
+import { hash } from "node:crypto";
 import { mergeTree } from "../../../sessions/changes/trees.ts";
 import { mergeBase, treeOf } from "../../../sessions/git/store-queries.ts";
 import { markedPaths } from "../../branch/unfinished.ts";
-import type { LandingEvent } from "../landing-machine.ts";
+import type { LandingEvent } from "../landing-events.ts";
+import { blockerOf } from "../landing-queue.ts";
+import { queueOf } from "../stored-landing.ts";
+import { chooseMembers } from "./batch.ts";
 import { expectUnprotected, findUnread, isExplained } from "./guard.ts";
 import { endedElsewhere } from "./pull-request.ts";
 import { expectUnchanged, Hold, type Step } from "./step.ts";
+
+/** Maximum number of files by which a landing takes turns with others. */
+const MAX_PATHS = 2000;
 
 /** Merges the work with the newest commit of the base. That happens in the session's store, so its branch and files stay as they are. */
 export async function prepare(step: Step): Promise<LandingEvent> {
@@ -22,13 +29,19 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   const merge = (head: string) =>
     landing.way === "pull_request" ? mergeTree(store, head, base.commit) : mergeTree(store, base.commit, head);
   const { tree, isClean, conflicts } = await merge(work.head);
-  const candidate = { base, baseTree: await treeOf(store.git, base.commit), tree };
+  const conditions = await conditionsOf(step);
+  const candidate = { base, baseTree: await treeOf(store.git, base.commit), tree, conditions };
+  const paths = [...new Set([...conflicts, ...(await store.changedPaths(candidate.baseTree, tree, signal))])].slice(0, MAX_PATHS);
+  const queue = landing.hasLane ? await parts.store.queue(key.tenantId, queueOf(landing)) : [];
+  // Turns begin only in the lane, so that two landings never get one for the same file.
+  const lacksTurn = !isClean && !landing.hasLane && !landing.hasTurn && landing.phase !== "queue";
+  if (lacksTurn || blockerOf({ ...landing, paths }, queue) !== undefined) return { type: "requeued", paths, hasConflicts: !isClean };
   if (!isClean) {
     const named = conflicts.length > 0 ? conflicts : ["a folder"];
-    return { type: "prepared", candidate, conflicts: named, isExplained: await isExplained(step, base.commit) };
+    return { type: "prepared", candidate, paths, conflicts: named, isExplained: await isExplained(step, base.commit) };
   }
   const marked = await markedPaths(store, tree, landing.conflicted ?? []);
-  if (marked.length > 0) return { type: "prepared", candidate, conflicts: marked, areCommitted: true };
+  if (marked.length > 0) return { type: "prepared", candidate, paths, conflicts: marked, areCommitted: true };
   const approved = work.head === approval.head ? null : await merge(approval.head);
   const isRepaired = approved !== null && (approved.tree !== tree || !approved.isClean);
   if (tree === candidate.baseTree) {
@@ -38,9 +51,15 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   }
   if (isRepaired) await expectUnprotected(step, approved, tree);
   const repairs = isRepaired && { approvedTree: approved.tree, unread: await findUnread(step, candidate) };
+  const members = await chooseMembers(step, candidate, queue);
   // Another worker may test these trees.
   await session.workspace.storeFolder();
-  return { type: "prepared", candidate: { ...candidate, ...repairs }, conflicts: [] };
+  return { type: "prepared", candidate: { ...candidate, ...repairs, members }, paths, conflicts: [] };
+}
+
+async function conditionsOf({ parts, key, landing: { approval }, session, workspace }: Step): Promise<string> {
+  const rules = await (await parts.runner()).conditionsOf(key.tenantId, session.record);
+  return hash("sha256", JSON.stringify([approval.tests, rules, workspace.skipped]));
 }
 
 /** The merge must not bring back commits that somebody has removed from the base, for example because they had a secret. */

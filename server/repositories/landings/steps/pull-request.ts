@@ -10,7 +10,7 @@ import { abbreviatedPaths } from "../../git-commands.ts";
 import { digest } from "../../pull-requests/feedback/feedback.ts";
 import { feedbackPrompt } from "../../pull-requests/feedback/feedback-prompt.ts";
 import { rerunChecks } from "../../pull-requests/pull-request-actions.ts";
-import type { LandingEvent } from "../landing-machine.ts";
+import type { LandingEvent } from "../landing-events.ts";
 import { checkNames, checksPassed, foreignEnd, isSettled, unfinishedChecks, unmetRule, waitFor } from "../pull-request-rules.ts";
 import { candidateOf, type Repair } from "../stored-landing.ts";
 import { editedByOthers, expectUnchanged, Hold, type Step } from "./step.ts";
@@ -151,8 +151,9 @@ async function failureOfBase({ parts, key, landing, session, workspace }: Step, 
   if (names.length === 0) return null;
   if ((await workspace.fetchBase()).commit !== contained) return { type: "base_moved", needsPush: true };
   return {
-    type: "held",
+    type: "delayed",
     reason: "base_fails",
+    base: { commit: contained, tree: await treeOf((await workspace.store()).git, contained) },
     message: `These checks of ${landing.base} fail without this work: ${abbreviatedPaths(names)}.`,
   };
 }

@@ -9,7 +9,8 @@ import { readLastMessage } from "../../../sessions/history/turn-report.ts";
 import { withoutGitSteps } from "../../branch/prompts.ts";
 import { abbreviatedPaths } from "../../git-commands.ts";
 import { LANDING_NOTICE } from "../../reviews/review-texts.ts";
-import { costLimit, type LandingEvent } from "../landing-machine.ts";
+import type { LandingEvent } from "../landing-events.ts";
+import { costLimit } from "../landing-machine.ts";
 import { candidateOf, type StoredLanding, subjectWith } from "../stored-landing.ts";
 import { withoutHiddenCommits } from "./repair-history.ts";
 import { repairPermissions } from "./repair-permissions.ts";
@@ -65,7 +66,7 @@ async function runTurn(step: Step): Promise<JobTurnResult> {
     requester: landing.approval.requester,
     id: `${landing.id}.${key.step}`,
     prompt: async (isRepeated) => {
-      await expectSpace(step, "Free some space, and approve again.");
+      await expectSpace(step, "The repair begins when it has space again.");
       const update = withoutGitSteps((await updateBranch(step, isRepeated)) ?? "");
       const rejections = (landing.rejections ?? []).map((comment) => `${REJECTED}\n${withoutFileMentions(comment)}`);
       const paragraphs = [update, withoutFileMentions(landing.repair?.prompt ?? ""), RULES, advice, ...rejections];

@@ -14,7 +14,7 @@ import { withTestRuns } from "../../test-runs/test-worker.ts";
 import type { FileChange } from "../../test-runs/verdicts/file-change.ts";
 import { testPathMatcher, testPathsAmong } from "../../test-runs/verdicts/test-paths.ts";
 import { countPassed, describeTestChanges } from "../../test-runs/verdicts/verdict-tasks.ts";
-import type { LandingEvent } from "../landing-machine.ts";
+import type { LandingEvent } from "../landing-events.ts";
 import { candidateOf, clearedOf, type Unread } from "../stored-landing.ts";
 import { CandidateRuns } from "./candidate-runs.ts";
 import { Hold, type Step } from "./step.ts";
@@ -38,7 +38,7 @@ export async function checkBeforeReview(step: Step): Promise<LandingEvent | null
   const [{ tenantId }, group] = [key, `${id}.${key.step}`];
   const request = { tenantId, sessionId, checkpoint: work.checkpoint, settings: approval.tests, group, signal };
   return withTestRuns(parts, request, async (run) => {
-    const runs = new CandidateRuns(tenantId, run);
+    const runs = new CandidateRuns(step, run);
     const message = await approvedTestsProblem(step, runs, unread);
     return message === null ? null : { type: "held", reason: "tests_changed", message, notes: runs.notes };
   });

@@ -11,7 +11,8 @@ import { runWhile } from "../../jobs/job-parts.ts";
 import { fitsReview } from "../../reviews/review-texts.ts";
 import type { WorkPart } from "../../reviews/reviews.ts";
 import { ENDED_STATES, isInfluenced, presentReview, type StoredReview } from "../../reviews/stored-review.ts";
-import { costLimit, type LandingEvent } from "../landing-machine.ts";
+import type { LandingEvent } from "../landing-events.ts";
+import { costLimit } from "../landing-machine.ts";
 import { candidateOf, clearedOf, type StoredLanding } from "../stored-landing.ts";
 import { blocking, claimsOf, REVIEW_WAIT, repairFor } from "./findings.ts";
 import { checkBeforeReview } from "./review-checks.ts";
@@ -25,7 +26,8 @@ export async function review(step: Step): Promise<LandingEvent | null> {
   // A further attempt finds the review of the first one.
   const reviewId = uuidv5(`review.${key.step}`, landing.id);
   const started = await parts.reviews.read({ tenantId: key.tenantId, reviewId });
-  if (started?.state === "waiting") return { ...READING, message: "The reviewer waits for an answer in its session." };
+  if (started?.state === "waiting")
+    return { ...READING, message: "The reviewer waits for an answer in its session.", limit: { ...REVIEW_WAIT, isForPerson: true } };
   if (started !== null) return ENDED_STATES.includes(started.state) ? verdictOf(started, landing) : READING;
   if (await parts.reviews.isDue(session)) return { type: "review_running" };
   expectUnchanged(landing, (await workspace.read()).work);

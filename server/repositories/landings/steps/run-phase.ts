@@ -7,22 +7,25 @@ import { stopTurns } from "../../../sessions/runtime/stop-turns.ts";
 import { openPullRequestWarning } from "../../deliveries/commit-delivery.ts";
 import { orElse } from "../../failures.ts";
 import { deleteBranch } from "../../pull-requests/pull-request-actions.ts";
-import type { LandingEvent } from "../landing-machine.ts";
-import type { LandingParts } from "../landing-parts.ts";
+import type { LandingEvent } from "../landing-events.ts";
+import type { LandingParts, StepRequest } from "../landing-parts.ts";
 import { LandingWorkspace } from "../landing-workspace.ts";
 import type { Phase } from "../stored-landing.ts";
+import { offerOf } from "./batch.ts";
 import { afterReviews, awaitReview } from "./findings.ts";
 import { fix } from "./fix.ts";
 import { isFixable } from "./fix-input.ts";
-import { mergeDirectly } from "./merge.ts";
+import { enlist, mergeDirectly } from "./merge.ts";
 import { mergePullRequest } from "./merge-pull-request.ts";
 import { prepare } from "./prepare.ts";
 import { push, watch } from "./pull-request.ts";
 import { repair } from "./repair.ts";
 import { review } from "./review.ts";
-import { expectUnchanged, Hold, type Step } from "./step.ts";
+import { eventOf, expectUnchanged, Hold, type Step } from "./step.ts";
 
 const PHASES: Partial<Record<Phase, (step: Step) => Promise<LandingEvent | null>>> = {
+  queue: async (step) => offerOf(step, await afterReviews(prepare)(step)),
+  wait: awaitCause,
   await_review: awaitReview,
   prepare: afterReviews(prepare),
   fix,
@@ -39,13 +42,13 @@ const PHASES: Partial<Record<Phase, (step: Step) => Promise<LandingEvent | null>
 export async function runPhase(
   parts: LandingParts,
   session: SessionRuntime,
-  key: Step["key"],
+  { enlisting, ...key }: StepRequest,
   signal: AbortSignal,
 ): Promise<LandingEvent | null> {
   session.runningRequests++;
   try {
     const landing = await parts.store.read(key);
-    const run = landing && PHASES[landing.phase];
+    const run = landing && (enlisting ? afterReviews((step) => enlist(step, enlisting)) : PHASES[landing.phase]);
     if (!run) return null;
     const call: Step["call"] = async (overrides) => {
       const allowed = await memberCall(parts, session, { ...landing.approval.requester, ...overrides }, landing.id).catch(nullIfDenied);
@@ -62,10 +65,17 @@ export async function runPhase(
   } catch (error) {
     if (!(error instanceof Hold)) throw error;
     expectNoShutdown(session);
-    return { type: "held", reason: error.reason, message: error.message };
+    return eventOf(error);
   } finally {
     session.runningRequests--;
   }
+}
+
+/** A new commit may have repaired the base. Any other change shows only in a further run. */
+async function awaitCause({ parts, landing: { delay }, workspace }: Step): Promise<LandingEvent> {
+  if (delay === undefined || parts.now() >= delay.until) return { type: "resumed", cause: "time" };
+  const tip = delay.base && (await workspace.fetchBase().catch(orElse(undefined)));
+  return tip === undefined || tip.commit === delay.base?.commit ? { type: "unchanged" } : { type: "resumed", cause: "base" };
 }
 
 /** Marks a candidate whose repair a fix command could spare. */

@@ -1,10 +1,11 @@
 import type { HoldReason } from "../../../../generated/gateway/types.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
+import type { LandingEvent } from "../landing-events.ts";
 import type { LandingParts } from "../landing-parts.ts";
 import type { LandingKey } from "../landing-store.ts";
 import type { LandingWorkspace } from "../landing-workspace.ts";
-import type { StoredLanding, Work } from "../stored-landing.ts";
+import type { DelayReason, FailedBase, StoredLanding, Work } from "../stored-landing.ts";
 
 /** One attempt at a phase, on the owner of the session. The gateway can exit at any point of it, and then makes another attempt. */
 export interface Step {
@@ -26,6 +27,22 @@ export class Hold extends Error {
     super(message);
     this.reason = reason;
   }
+}
+
+/** Ends a step for a cause outside of the work. Its landing waits, and continues by itself. */
+export class Delay extends Hold {
+  declare readonly reason: DelayReason;
+  readonly base: FailedBase | undefined;
+
+  constructor(reason: DelayReason, message: string, base?: FailedBase) {
+    super(reason, message);
+    this.base = base;
+  }
+}
+
+export function eventOf(hold: Hold): LandingEvent {
+  if (hold instanceof Delay) return { type: "delayed", reason: hold.reason, message: hold.message, ...(hold.base && { base: hold.base }) };
+  return { type: "held", reason: hold.reason, message: hold.message };
 }
 
 export function editedByOthers(): Hold {

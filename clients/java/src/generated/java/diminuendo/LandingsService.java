@@ -18,6 +18,7 @@ public final class LandingsService {
    * a test command that the repository lacks.
    * <p>Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
    * not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
+   * <p>Landings that wait for the same folder or server are tested together. Each has its own commit in the base, which moves only to a tested one.
    * <p>It waits for a running review of the session. The test of each reproduced finding has to pass on the merge, unless it is dismissed.
    * <p>If the base of a pull request has moved, the test command tests the new merge. Without a test command, or if the server demands it, the
    * branch is updated and the checks run again. If the server has a merge queue, that queue tests and merges the work.
@@ -89,6 +90,16 @@ public final class LandingsService {
    */
   public Landing review(String sessionId, String landingId, LandingReview body, CallOption... options) {
     return caller.fetch(Landing.class, new Call("POST", "/api/v1/sessions/{sessionId}/landings/{landingId}/review", Call.Mode.SLOW, options, 200).path("sessionId", sessionId).path("landingId", landingId).json(body));
+  }
+
+  /**
+   * Lets a waiting landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
+   * although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
+   * <p>Fails with {@code INVALID_STATE} unless the landing is waiting, or if the repository has no test command that it needs.
+   * <p><code>POST /api/v1/sessions/{sessionId}/landings/{landingId}/retry</code>. Requires {@code session:write} and {@code session:read}.
+   */
+  public Landing retry(String sessionId, String landingId, CallOption... options) {
+    return caller.fetch(Landing.class, new Call("POST", "/api/v1/sessions/{sessionId}/landings/{landingId}/retry", Call.Mode.KEYED, options, 200).path("sessionId", sessionId).path("landingId", landingId));
   }
 
   /**

@@ -6204,6 +6204,8 @@ class SyncLandingsOperations:
         Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
         not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
 
+        Landings that wait for the same folder or server are tested together. Each has its own commit in the base, which moves only to a tested one.
+
         It waits for a running review of the session. The test of each reproduced finding has to pass on the merge, unless it is dismissed.
 
         If the base of a pull request has moved, the test command tests the new merge. Without a test command, or if the server demands it, the
@@ -6500,6 +6502,45 @@ class SyncLandingsOperations:
                     "reviewer": reviewer,
                 },
             ),
+        )
+        answer = self._requester.request(request)
+        body: Landing = answer.body
+        return body
+
+    def retry(
+        self,
+        *,
+        session_id: SessionId,
+        landing_id: LandingId,
+        idempotency_key: Optional[str] = None,
+    ) -> Landing:
+        """Lets a waiting landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
+        although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
+
+        Fails with `INVALID_STATE` unless the landing is waiting, or if the repository has no test command that it needs.
+
+        `POST /api/v1/sessions/{sessionId}/landings/{landingId}/retry`. Requires `session:write` and `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/sessions/{sessionId}/landings/{landingId}/retry",
+            path_parameters={
+                "sessionId": session_id,
+                "landingId": landing_id,
+            },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = self._requester.request(request)
         body: Landing = answer.body

@@ -627,6 +627,7 @@ LandingId: TypeAlias = str
 
 LandingState: TypeAlias = Literal[
     "queued",
+    "waiting",
     "testing",
     "reviewing",
     "repairing",
@@ -638,8 +639,10 @@ LandingState: TypeAlias = Literal[
     "stopped",
 ]
 """State of a landing. The last three are final.
-- `queued`: it waits for older landings of the same repository and base.
-- `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
+- `queued`: it waits for other landings of the same repository and base.
+- `waiting`: something other than the work prevents it, such as a base whose tests fail. It continues by itself.
+- `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result, alone or together
+with other landings.
 - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
 - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
 - `checking`: the work is being pushed, or its pull request waits for checks and reviews.
@@ -658,6 +661,8 @@ HoldReason: TypeAlias = Literal[
     "repair_failed",
     "changed",
     "base_fails",
+    "timed_out",
+    "base_moves",
     "disk_full",
     "setup_failed",
     "not_run",
@@ -667,7 +672,7 @@ HoldReason: TypeAlias = Literal[
     "checks",
     "blocked",
 ]
-"""Reason why a landing is held.
+"""Reason why a landing is held or waiting.
 - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also
 the reason if its reviewer has failed, or has given no valid answer.
 - `findings`: a review has findings that the agent cannot be asked to repair. `findings` of the landing lists them.
@@ -676,10 +681,12 @@ or has changed tests that cannot be run.
 - `protected_files`: a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
 - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
 - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
-- `base_fails`: the base fails without the work.
-- `disk_full`: the gateway's disk was full during a step.
-- `setup_failed`: the set-up command has failed twice, so the tests have not run.
-- `not_run`: the test command could not start, lacks a program, or was killed.
+- `base_fails`: the base fails without the work. The landing waits.
+- `timed_out`: the tests of the base exceed their time limit without the work. The landing waits.
+- `base_moves`: others have changed the base during three of its test runs. The landing waits, and tries again.
+- `disk_full`: the gateway's disk is full. The landing waits, unless that happened during a repair.
+- `setup_failed`: the set-up command has failed twice. The landing waits if a server is unreachable, or if the base has the same failure.
+- `not_run`: the test command could not start, lacks a program, or was killed. The landing waits if the base has the same failure.
 - `no_tests`: after a repair, the test command succeeds without running a test, although it ran some before.
 - `flaky`: a test that the work adds has failed, and then passed. Approving the same files accepts that.
 - `limit`: the rounds or credits are used up.
@@ -695,11 +702,11 @@ class LandingStatus(TypedDict):
     id: LandingId
     state: LandingState
     reason: NotRequired[HoldReason]
-    """Present while it is held."""
+    """Present while it is held or waiting."""
     message: NotRequired[ErrorMessage]
     """Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text."""
     round: Count
-    """Number of the repairs that have begun since the last approval."""
+    """Number of the repairs that have begun since the last approval, without those that only an overtaking landing has made necessary."""
     maxRounds: Count
     """Maximum of `round`."""
 
@@ -7611,12 +7618,27 @@ class LandingFinding(TypedDict):
     """
 
 
+class LandingQueue(TypedDict):
+    """The place of a landing among the others of its repository and base. It names only sessions that the caller may read."""
+
+    ahead: Count
+    """Number of the landings that the gateway tests or merges before it."""
+    batchSize: NotRequired[Count]
+    """Number of the landings in its present test run or merge, including itself. Absent if it is in none."""
+    testedWith: list[SessionId]
+    """The other sessions of that run or merge."""
+    waitsFor: list[SessionId]
+    """Sessions whose landings it waits for: one that repairs the same files, one that goes first after a failure, or those under test."""
+    testsEndAt: NotRequired[Instant]
+    """Estimated end of the test run that it is in or waits for, from the duration of the last one. It can be in the past."""
+
+
 class LandingStep(TypedDict):
     """An entry in the history of a landing."""
 
     at: Instant
     """Time of the step."""
-    kind: Literal["approved", "rejected", "passed", "failed", "flaky", "fixed", "repair", "review", "pushed", "rerun", "held", "ended"]
+    kind: Literal["approved", "rejected", "passed", "failed", "flaky", "fixed", "repair", "review", "pushed", "rerun", "waiting", "held", "ended"]
     """Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command."""
     text: ErrorMessage
     """Description for people."""
@@ -7630,11 +7652,11 @@ class Landing(TypedDict):
     id: LandingId
     state: LandingState
     reason: NotRequired[HoldReason]
-    """Present while it is held."""
+    """Present while it is held or waiting."""
     message: NotRequired[ErrorMessage]
     """Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text."""
     round: Count
-    """Number of the repairs that have begun since the last approval."""
+    """Number of the repairs that have begun since the last approval, without those that only an overtaking landing has made necessary."""
     maxRounds: Count
     """Maximum of `round`."""
     sessionId: SessionId
@@ -7660,6 +7682,10 @@ class Landing(TypedDict):
     """Agent that reads the new code of its repairs. Absent if a person has to."""
     lacksFixCommand: NotRequired[bool]
     """True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none."""
+    queue: NotRequired[LandingQueue]
+    """Present in reads and lists while it is queued, or has its turn to be tested and merged."""
+    retryAt: NotRequired[Instant]
+    """Present while it is waiting: the time at which the gateway tries again, unless the cause ends earlier."""
     pullRequestUrl: NotRequired[str]
     """Page of its pull request."""
     repairs: Count

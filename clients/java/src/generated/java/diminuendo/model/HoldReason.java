@@ -3,7 +3,7 @@
 package diminuendo.model;
 
 /**
- * Reason why a landing is held.
+ * Reason why a landing is held or waiting.
  * <ul>
  * <li>{@code unread}: a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also the reason if its reviewer has failed, or has given no valid answer.
  * <li>{@code findings}: a review has findings that the agent cannot be asked to repair. {@code findings} of the landing lists them.
@@ -11,10 +11,12 @@ package diminuendo.model;
  * <li>{@code protected_files}: a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
  * <li>{@code repair_failed}: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
  * <li>{@code changed}: code has changed for a comment, or somebody else has pushed or edited files.
- * <li>{@code base_fails}: the base fails without the work.
- * <li>{@code disk_full}: the gateway's disk was full during a step.
- * <li>{@code setup_failed}: the set-up command has failed twice, so the tests have not run.
- * <li>{@code not_run}: the test command could not start, lacks a program, or was killed.
+ * <li>{@code base_fails}: the base fails without the work. The landing waits.
+ * <li>{@code timed_out}: the tests of the base exceed their time limit without the work. The landing waits.
+ * <li>{@code base_moves}: others have changed the base during three of its test runs. The landing waits, and tries again.
+ * <li>{@code disk_full}: the gateway's disk is full. The landing waits, unless that happened during a repair.
+ * <li>{@code setup_failed}: the set-up command has failed twice. The landing waits if a server is unreachable, or if the base has the same failure.
+ * <li>{@code not_run}: the test command could not start, lacks a program, or was killed. The landing waits if the base has the same failure.
  * <li>{@code no_tests}: after a repair, the test command succeeds without running a test, although it ran some before.
  * <li>{@code flaky}: a test that the work adds has failed, and then passed. Approving the same files accepts that.
  * <li>{@code limit}: the rounds or credits are used up.
@@ -30,6 +32,8 @@ public final class HoldReason {
   public static final String REPAIR_FAILED = "repair_failed";
   public static final String CHANGED = "changed";
   public static final String BASE_FAILS = "base_fails";
+  public static final String TIMED_OUT = "timed_out";
+  public static final String BASE_MOVES = "base_moves";
   public static final String DISK_FULL = "disk_full";
   public static final String SETUP_FAILED = "setup_failed";
   public static final String NOT_RUN = "not_run";

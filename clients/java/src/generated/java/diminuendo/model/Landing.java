@@ -10,8 +10,9 @@ import java.util.List;
  * @param id ID of a landing, assigned by the gateway.
  * @param state State of a landing. The last three are final.
  * <ul>
- * <li>{@code queued}: it waits for older landings of the same repository and base.
- * <li>{@code testing}: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
+ * <li>{@code queued}: it waits for other landings of the same repository and base.
+ * <li>{@code waiting}: something other than the work prevents it, such as a base whose tests fail. It continues by itself.
+ * <li>{@code testing}: the gateway merges the work with the base, runs the fix command if necessary, and tests the result, alone or together with other landings.
  * <li>{@code reviewing}: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
  * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.
  * <li>{@code checking}: the work is being pushed, or its pull request waits for checks and reviews.
@@ -21,9 +22,9 @@ import java.util.List;
  * <li>{@code ready}: the checks of the pull request have passed, and {@code stopBeforeMerge} leaves it open.
  * <li>{@code stopped}: it has ended without a merge.
  * </ul> See {@link LandingState}.
- * @param reason Present while it is held. See {@link HoldReason}. Optional.
+ * @param reason Present while it is held or waiting. See {@link HoldReason}. Optional.
  * @param message Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text. Optional.
- * @param round Number of the repairs that have begun since the last approval.
+ * @param round Number of the repairs that have begun since the last approval, without those that only an overtaking landing has made necessary.
  * @param maxRounds Maximum of {@code round}.
  * @param sessionId Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
  * @param repositoryId ID of a registered repository, assigned by the gateway.
@@ -43,6 +44,8 @@ import java.util.List;
  * @param discardId The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair. Optional.
  * @param reviewer Agent that reads the new code of its repairs. Absent if a person has to. Optional.
  * @param lacksFixCommand True if it is held for conflicts or new code that a {@code fixCommand} could probably have handled, and the repository had none. Optional.
+ * @param queue Present in reads and lists while it is queued, or has its turn to be tested and merged. Optional.
+ * @param retryAt Present while it is waiting: the time at which the gateway tries again, unless the cause ends earlier. Optional.
  * @param pullRequestUrl Page of its pull request. Optional.
  * @param repairs Number of all its repairs.
  * @param usage Tokens and cost of all its repairs, and of their reviews. Absent if the agents have reported none. Optional.
@@ -71,6 +74,8 @@ public record Landing(
     String discardId,
     String reviewer,
     Boolean lacksFixCommand,
+    LandingQueue queue,
+    Instant retryAt,
     String pullRequestUrl,
     long repairs,
     TurnUsage usage,
@@ -100,6 +105,8 @@ public record Landing(
     private String discardId;
     private String reviewer;
     private Boolean lacksFixCommand;
+    private LandingQueue queue;
+    private Instant retryAt;
     private String pullRequestUrl;
     private long repairs;
     private TurnUsage usage;
@@ -115,8 +122,9 @@ public record Landing(
     /**
      * State of a landing. The last three are final.
      * <ul>
-     * <li>{@code queued}: it waits for older landings of the same repository and base.
-     * <li>{@code testing}: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
+     * <li>{@code queued}: it waits for other landings of the same repository and base.
+     * <li>{@code waiting}: something other than the work prevents it, such as a base whose tests fail. It continues by itself.
+     * <li>{@code testing}: the gateway merges the work with the base, runs the fix command if necessary, and tests the result, alone or together with other landings.
      * <li>{@code reviewing}: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
      * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.
      * <li>{@code checking}: the work is being pushed, or its pull request waits for checks and reviews.
@@ -128,11 +136,11 @@ public record Landing(
      * </ul> See {@link LandingState}.
      */
     public Builder state(String value) { this.state = value; return this; }
-    /** Present while it is held. See {@link HoldReason}. Optional. */
+    /** Present while it is held or waiting. See {@link HoldReason}. Optional. */
     public Builder reason(String value) { this.reason = value; return this; }
     /** Explanation for people: why it waits, repairs, is held or has stopped. After the merge, a warning. It can quote the agent, so show it as plain text. Optional. */
     public Builder message(String value) { this.message = value; return this; }
-    /** Number of the repairs that have begun since the last approval. */
+    /** Number of the repairs that have begun since the last approval, without those that only an overtaking landing has made necessary. */
     public Builder round(long value) { this.round = value; return this; }
     /** Maximum of {@code round}. */
     public Builder maxRounds(long value) { this.maxRounds = value; return this; }
@@ -169,6 +177,10 @@ public record Landing(
     public Builder reviewer(String value) { this.reviewer = value; return this; }
     /** True if it is held for conflicts or new code that a {@code fixCommand} could probably have handled, and the repository had none. Optional. */
     public Builder lacksFixCommand(boolean value) { this.lacksFixCommand = value; return this; }
+    /** Present in reads and lists while it is queued, or has its turn to be tested and merged. Optional. */
+    public Builder queue(LandingQueue value) { this.queue = value; return this; }
+    /** Present while it is waiting: the time at which the gateway tries again, unless the cause ends earlier. Optional. */
+    public Builder retryAt(Instant value) { this.retryAt = value; return this; }
     /** Page of its pull request. Optional. */
     public Builder pullRequestUrl(String value) { this.pullRequestUrl = value; return this; }
     /** Number of all its repairs. */
@@ -184,6 +196,6 @@ public record Landing(
     /** Time of the last change. */
     public Builder updatedAt(Instant value) { this.updatedAt = value; return this; }
 
-    public Landing build() { return new Landing(id, state, reason, message, round, maxRounds, sessionId, repositoryId, subject, way, base, approvedCheckpoint, commit, repaired, unread, findings, discardId, reviewer, lacksFixCommand, pullRequestUrl, repairs, usage, steps, approvedBy, createdAt, updatedAt); }
+    public Landing build() { return new Landing(id, state, reason, message, round, maxRounds, sessionId, repositoryId, subject, way, base, approvedCheckpoint, commit, repaired, unread, findings, discardId, reviewer, lacksFixCommand, queue, retryAt, pullRequestUrl, repairs, usage, steps, approvedBy, createdAt, updatedAt); }
   }
 }

@@ -5,8 +5,9 @@ package diminuendo.model;
 /**
  * State of a landing. The last three are final.
  * <ul>
- * <li>{@code queued}: it waits for older landings of the same repository and base.
- * <li>{@code testing}: the gateway merges the work with the base, runs the fix command if necessary, and tests the result.
+ * <li>{@code queued}: it waits for other landings of the same repository and base.
+ * <li>{@code waiting}: something other than the work prevents it, such as a base whose tests fail. It continues by itself.
+ * <li>{@code testing}: the gateway merges the work with the base, runs the fix command if necessary, and tests the result, alone or together with other landings.
  * <li>{@code reviewing}: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
  * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.
  * <li>{@code checking}: the work is being pushed, or its pull request waits for checks and reviews.
@@ -19,6 +20,7 @@ package diminuendo.model;
  */
 public final class LandingState {
   public static final String QUEUED = "queued";
+  public static final String WAITING = "waiting";
   public static final String TESTING = "testing";
   public static final String REVIEWING = "reviewing";
   public static final String REPAIRING = "repairing";

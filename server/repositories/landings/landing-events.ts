@@ -1,0 +1,77 @@
+import type { HoldReason, LandingFinding, LandingStep, TurnUsage } from "../../../generated/gateway/types.ts";
+import type { Approval, Candidate, DelayReason, Entry, FailedBase, Offer, Repair, Unread, Work } from "./stored-landing.ts";
+
+export type Note = Omit<LandingStep, "at">;
+
+/** Facts that any event can add to a landing. */
+interface Facts {
+  readonly notes?: readonly Note[];
+  /** Replaces the known findings. */
+  readonly findings?: readonly LandingFinding[];
+  /** The files that the work changes. */
+  readonly paths?: readonly string[] | undefined;
+  /** Usage of a review that has ended with the event. */
+  readonly addedUsage?: TurnUsage | undefined;
+}
+
+/** The result of a step, or the request of a person. */
+export type LandingEvent = Facts &
+  (
+    | { readonly type: "approved"; readonly approval: Approval }
+    | {
+        readonly type: "rejected";
+        readonly requester: Approval["requester"];
+        readonly comment: string;
+        readonly discardId?: string | undefined;
+      }
+    | { readonly type: "retried"; readonly settings: Pick<Approval, "tests" | "fixCommand"> }
+    | { readonly type: "admitted" }
+    | { readonly type: "placed"; readonly isBatched: boolean; readonly message: string | undefined }
+    | { readonly type: "offered"; readonly offer: Offer }
+    | { readonly type: "enlisted"; readonly candidate: Candidate; readonly entry: Entry }
+    | { readonly type: "requeued"; readonly hasConflicts: boolean }
+    | { readonly type: "regrouped" }
+    | { readonly type: "overtaken" }
+    | { readonly type: "delayed"; readonly reason: DelayReason; readonly message: string; readonly base?: FailedBase }
+    | { readonly type: "resumed"; readonly cause: "time" | "base" | "queue" }
+    | { readonly type: "unchanged" }
+    | { readonly type: "run_started"; readonly expectedMs: number }
+    | {
+        readonly type: "prepared";
+        readonly candidate: Candidate;
+        readonly conflicts: readonly string[];
+        readonly areCommitted?: true;
+        /** With conflicts: whether the two sides explain the earlier repairs, so that the next one is compared with their result. */
+        readonly isExplained?: boolean;
+      }
+    | { readonly type: "fixed"; readonly work?: Work; readonly isCleared?: boolean; readonly unread?: Unread }
+    | { readonly type: "review_running" }
+    | { readonly type: "review_ended" }
+    | { readonly type: "findings_read" }
+    | { readonly type: "reviewer_chosen"; readonly reviewer: string; readonly requester: Approval["requester"] }
+    | { readonly type: "review_passed" }
+    | { readonly type: "tests_passed" }
+    | { readonly type: "needs_repair"; readonly repair: Repair }
+    | { readonly type: "repair_paused"; readonly message: string | undefined }
+    | { readonly type: "spent"; readonly usage: TurnUsage | undefined; readonly answer?: string }
+    | { readonly type: "counted"; readonly cost: number }
+    | { readonly type: "repaired"; readonly work: Work; readonly tree: string }
+    | { readonly type: "pushed"; readonly work: Work; readonly url: string }
+    | { readonly type: "checks_restarted"; readonly names: readonly string[] }
+    | { readonly type: "checks_passed"; readonly usesQueue: boolean }
+    | { readonly type: "checks_changed" }
+    | { readonly type: "base_moved"; readonly needsPush?: boolean }
+    | { readonly type: "sending" }
+    | { readonly type: "merged"; readonly commit?: string | undefined; readonly message?: string | undefined }
+    | { readonly type: "waiting"; readonly message: string; readonly key?: string; readonly limit?: WaitLimit }
+    | { readonly type: "held"; readonly reason: HoldReason; readonly message: string }
+    | { readonly type: "stop_requested"; readonly message: string; readonly stopsTurn: boolean; readonly discardId?: string | undefined }
+    | { readonly type: "abandoned"; readonly message: string }
+  );
+
+/** The time after which an unchanged wait becomes a hold. */
+export interface WaitLimit {
+  readonly ms: number;
+  readonly reason: HoldReason;
+  readonly isForPerson?: true;
+}
