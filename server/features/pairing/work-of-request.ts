@@ -21,6 +21,7 @@ const WORK: Readonly<Record<string, readonly [kind: DeviceWork["kind"], field: s
   "Landings.create": ["landing", "id"],
   "Landings.approve": ["landing", "id"],
   "Landings.reject": ["landing", "id"],
+  "Landings.retry": ["landing", "id"],
   "Landings.review": ["landing", "id"],
   "Reviews.create": ["review", "id"],
   "Reviews.send": ["review", "id"],

@@ -47,7 +47,7 @@ test("a merge is not sent for a member who has lost the right to it", async () =
   const apply = vi.fn(async () => ({ isSent: true }));
   const step = {
     parts: { store: { apply } },
-    landing: { ...LANDING, approval: { requester: {} } },
+    landing: { ...LANDING, approval: { requester: {} }, candidate: {} },
     workspace: { read: async () => ({ work }) },
   };
   const write = (membership: Member) => beginWrite(stub({ ...step, call: async () => ({ membership }) }));
@@ -66,4 +66,15 @@ test("choosing a reviewer needs the rights of an approval, those of a review, an
   expect(await review(memberWithout())).toBe("passed");
   expect(await review(memberWithout("credential:manage"))).toMatch(/^FORBIDDEN.*credential:manage/);
   for (const check of ["admitReviewer", "admit"]) expect(await review(memberWithout(), { [check]: deny })).toMatch(/^FORBIDDEN/);
+});
+
+test("a retry needs the rights of an approval, because it takes the present commands", async () => {
+  const retry = (membership: Member, admitApprover: unknown = vi.fn()) => {
+    const parts = { store: { read: async () => ({ ...LANDING, phase: "wait" }) }, repositories: { read: pass } };
+    const session = { record: { id: "id" }, turn: { admitApprover } };
+    return outcomeOf(() => new Landings(stub(parts)).retry(stub({ membership, session }), "landing", stub({})));
+  };
+  expect(await retry(memberWithout())).toBe("passed");
+  expect(await retry(memberWithout("credential:manage"))).toMatch(/^FORBIDDEN.*credential:manage/);
+  expect(await retry(memberWithout(), deny)).toMatch(/^FORBIDDEN/);
 });

@@ -76,12 +76,12 @@ test.each([
 });
 
 test("a check that the base fails too starts no repair, and without a test command a moved base is checked again", async () => {
-  const { repository, first, push, report, until, approve, lands } = await begin();
+  const { repository, first, push, report, until, lands } = await begin();
   repository.checks.run(first, [{ name: "test", conclusion: "failure" }], { event: "push", branch: "main" });
   await report("failure");
-  await until(/^held: base_fails/);
+  await until(/^waiting: base_fails/);
   await push({ "fix.txt": "" });
-  await approve();
+  await until(/No check has started/);
   await report("success");
   const moved = await push({ "theirs.txt": "" });
   await until(/No check has started/);

@@ -3,21 +3,20 @@ import { expect, test, vi } from "vitest";
 import { LaterError } from "../../core/jobs/job.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { stub } from "../../core/request/testing/access-checks.ts";
-import { stepJobs } from "./landing-jobs.ts";
+import { stepJobs, stepRuns } from "./landing-jobs.ts";
 
 /** Returns a function that makes one attempt at the step of a stopped landing. @param read the first action of an attempt */
 function attempts(read: () => Promise<null>): () => Promise<unknown> {
   const define = (_name: string, run: (...args: unknown[]) => unknown) => run.bind(null, { runningRequests: 0, state: {} });
   const store = { read, isAt: async () => true, apply: async () => ({ phase: "stopped", step: 1, updatedAt: 0 }) };
-  const [job] = stepJobs(
-    stub({
-      store,
-      logger: { info: vi.fn() },
-      sessions: { owners: { define } },
-      storage: { onEntries: () => vi.fn(), layout: { files: "." } },
-      now: () => 0,
-    }),
-  );
+  const parts = {
+    store,
+    logger: { info: vi.fn() },
+    sessions: { owners: { define } },
+    storage: { onEntries: () => vi.fn(), layout: { files: "." } },
+    now: () => 0,
+  };
+  const [job] = stepJobs(stub({ ...parts, runStep: stepRuns(stub(parts)) }));
   const context = stub({ tenantId: "acme", job: { attempt: 1 }, signal: new AbortController().signal });
   return async () => job?.run({ landingId: "landing", sessionId: "session", step: 1, queue: "main" }, context);
 }

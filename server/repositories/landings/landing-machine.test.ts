@@ -36,6 +36,7 @@ function success(landing: StoredLanding, base = 0): LandingEvent {
   const { phase, step, work, approval, isSent } = landing;
   const events: Partial<Record<typeof phase, LandingEvent>> = {
     queue: { type: "admitted" },
+    wait: { type: "resumed", cause: "time" },
     prepare: prepared(landing, base),
     test: { type: "tests_passed" },
     repair: { type: "repaired", work: workOf(`repair ${step}`), tree: `repair ${step}` },
@@ -48,7 +49,7 @@ function success(landing: StoredLanding, base = 0): LandingEvent {
 
 /** Results of any phase, as late or repeated jobs and people could send them. */
 function anyEvents(landing: StoredLanding, base: number): LandingEvent[] {
-  const phases = ["queue", "prepare", "test", "repair", "push", "watch", "merge", "held"] as const;
+  const phases = ["queue", "prepare", "test", "repair", "push", "watch", "merge", "held", "wait"] as const;
   return [
     ...phases.map((phase) => success({ ...landing, phase, isSent: false }, base)),
     prepared(landing, base, ["a.txt"]),
@@ -64,6 +65,11 @@ function anyEvents(landing: StoredLanding, base: number): LandingEvent[] {
     { type: "base_moved", needsPush: true },
     { type: "waiting", message: "The server is down." },
     { type: "held", reason: "blocked", message: "Blocked." },
+    { type: "held", reason: "disk_full", message: "Full." },
+    { type: "delayed", reason: "base_fails", message: "Red." },
+    { type: "needs_repair", repair: { ...REPAIR, mayWait: true } },
+    { type: "requeued", hasConflicts: false },
+    { type: "regrouped" },
     STOP,
   ];
 }
@@ -85,7 +91,7 @@ test("in any order of events, only tested work is merged, stopped work is not, a
     begin("pull_request", {}, null),
     begin("pull_request", { stopBeforeMerge: true }),
   ];
-  const move = fc.record({ choice: fc.noBias(fc.nat(30)), base: fc.nat(2), pause: fc.constantFrom(0, 30_000, 86_400_000) });
+  const move = fc.record({ choice: fc.noBias(fc.nat(42)), base: fc.nat(2), pause: fc.constantFrom(0, 30_000, 86_400_000) });
   const reached = new Set<string>();
   const property = fc.property(fc.constantFrom(...starts), fc.array(move, { maxLength: 50, size: "max" }), (start, moves) => {
     // This is what has happened, recorded apart from what the landing remembers.
@@ -173,4 +179,34 @@ test("a landing reports that its server is merging, and then names the commit", 
   const sent = run(begin("pull_request"), "merge", { type: "sending" });
   expect(sent.message).toBe("The server has been asked to merge the pull request.");
   expect(run(sent, { type: "merged", commit: "0123456789abc" }).steps.at(-1)?.text).toBe("The work is in main, as commit 0123456789.");
+});
+
+test("a cause outside of the work is noted once, and tried again at growing intervals", () => {
+  const red = { type: "delayed", reason: "base_fails", message: "Red.", notes: [{ kind: "failed", text: "Red." }] } as const;
+  const first = run(begin(), "test", red);
+  const second = run(first, "test", red);
+  expect([first, second]).toMatchObject([300_000, 600_000].map((until) => ({ phase: "wait", hasLane: false, delay: { until } })));
+  expect(second.steps.map(({ kind }) => kind)).toEqual(["approved", "failed", "waiting"]);
+});
+
+test("a base that keeps moving is reported", () => {
+  const outdate = (landing: StoredLanding) => run(landing, "merge", { type: "base_moved" });
+  const twice = outdate(outdate(begin()));
+  expect([twice, outdate(twice)]).toMatchObject([{ phase: "prepare" }, { phase: "wait", reason: "base_moves" }]);
+});
+
+test("a conflict with a landing that has overtaken a repair uses no round", () => {
+  const conflict = (landing: StoredLanding) => run(landing, "prepare", prepared(landing, 0, ["a.txt"]));
+  const repairing = conflict(begin("folder", { maxRounds: 1 }));
+  const again = conflict(run(repairing, { type: "overtaken" }));
+  expect([again, conflict(again)]).toMatchObject([{ phase: "repair", round: 1, repairs: 2 }, { reason: "limit" }]);
+});
+
+test("a full disk uses no round, and holds only a repair that has met it", () => {
+  const [repairing, full] = [
+    run(begin(), "test", { type: "needs_repair", repair: REPAIR }),
+    { type: "held", reason: "disk_full", message: "Full." } as const,
+  ];
+  const outcomes = [run(begin(), "prepare", full), run(repairing, full), run(repairing, { type: "spent", usage: undefined }, full)];
+  expect(outcomes).toMatchObject([{ phase: "wait" }, { phase: "repair", step: repairing.step }, { phase: "held" }]);
 });

@@ -105,9 +105,9 @@ test("each obstacle holds the landing with its reason, also a new test that is f
   };
   await sh(folder, "echo false > tests/base.sh; git add .; git commit -qm Break");
   await api.land(id);
-  expect(await api.until(id)).toMatchObject({ reason: "base_fails", repairs: 0 });
+  expect(await api.until(id, ["waiting"])).toMatchObject({ reason: "base_fails", repairs: 0 });
   await sh(folder, `git rm -q tests/base.sh; ${RENAME}; git commit -qam Rename`);
-  expect(await continued()).toMatch(/^repair_failed: The repair has changed nothing/);
+  expect(await api.until(id)).toMatchObject({ reason: "repair_failed", message: expect.stringContaining("has changed nothing") });
   await sh(gateway.workspaceOf(id), "echo 'rm lib/invoice.sh tests/invoice.sh' > .git/repair.sh");
   expect(await continued()).toMatch(/^repair_failed: The repair has undone all/);
   expect(await api.approve(id)).toMatchObject({ code: "INVALID_STATE" });

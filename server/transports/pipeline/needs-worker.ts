@@ -34,6 +34,7 @@ const NEED_WORKER = new Set<string>([
   "Landings.approve",
   "Landings.review",
   "Landings.reject",
+  "Landings.retry",
   "list_files",
   "read_file",
   "file_history",

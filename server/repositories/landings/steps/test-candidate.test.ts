@@ -13,20 +13,28 @@ const RUNS: Record<string, TestRunResult> = {
   unnamed: { status: "failed", output: "" },
   full: { status: "error", cause: "disk_full", output: "" },
   setup: { status: "error", cause: "setup_failed", output: "" },
+  offline: { status: "error", cause: "setup_failed", output: "npm error code EAI_AGAIN" },
+  slow: { status: "timed_out", output: "" },
   missing: { status: "error", cause: "not_run", output: "" },
 };
 const OLD = "func TestOld(t *testing.T) {\n}\n";
 const FILES = [{ path: "a_test.go", oldText: OLD, newText: `${OLD}func TestNew(t *testing.T) {\n}\n` }];
 
 test.each([
-  ["merge:full", "disk_full", {}],
-  ["merge:old merge:full", "disk_full", {}],
-  ["merge:old merge:old base:full", "disk_full", {}],
-  ["merge:setup merge:setup", "setup_failed", {}],
-  ["merge:missing merge:missing", "not_run", {}],
+  ["merge:full", "waits: disk_full", {}],
+  ["merge:old merge:full", "waits: disk_full", {}],
+  ["merge:old merge:old base:full", "waits: disk_full", {}],
+  ["merge:offline", "waits: setup_failed", {}],
+  ["merge:setup merge:setup base:setup", "waits: setup_failed", {}],
+  ["merge:setup merge:setup base:pass", "setup_failed", {}],
+  ["merge:missing merge:missing base:missing", "waits: not_run", {}],
+  ["merge:missing merge:missing base:old", "not_run", {}],
+  ["merge:old merge:old base:setup base:setup", "waits: setup_failed", {}],
+  ["merge:slow merge:slow base:slow base:slow", "waits: timed_out", {}],
+  ["merge:slow merge:slow base:pass", "needs_repair", {}],
   ["merge:setup merge:pass", "tests_passed", {}],
   ["merge:setup merge:old merge:old base:pass", "needs_repair", {}],
-  ["merge:old merge:old base:old base:old", "base_fails", {}],
+  ["merge:old merge:old base:old base:old", "waits: base_fails", {}],
   ["merge:old merge:pass", "tests_passed", {}],
   ["merge:new merge:pass", "flaky", {}],
   ["merge:unnamed merge:pass", "flaky", {}],
@@ -47,10 +55,15 @@ test.each([
   const parts = {
     runner: async () => ({ run, release: async () => undefined }),
     sessions: { records: { find: async () => ({ record: {} }) } },
-    storage: { files: {} },
+    storage: { files: {}, query: async () => [], transact: vi.fn() },
+    store: { queue: async () => [] },
+    now: () => 0,
   };
   const candidate = { base: { name: "main", commit: "c" }, baseTree: "base", tree: "merge" };
   const landing = { work: {}, approval: { files: "approved", tests: { command: "go test" } }, candidate, round: 0, ...fields };
   const event = await testCandidate(stub(parts), "acme", stub(landing), AbortSignal.any([]));
-  expect([event.type === "held" ? event.reason : event.type, due]).toEqual([expected, []]);
+  expect([event.type === "delayed" ? `waits: ${event.reason}` : event.type === "held" ? event.reason : event.type, due]).toEqual([
+    expected,
+    [],
+  ]);
 });

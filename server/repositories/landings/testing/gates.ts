@@ -17,6 +17,14 @@ export async function createGates() {
     reached: (name: string, describe?: () => Promise<unknown>) =>
       expect.poll(async () => existsSync(reached(name)) || `${name}: ${JSON.stringify(await describe?.())}`, { interval: 250 }).toBe(true),
     open: (name: string) => rmSync(reached(name)),
+    /** Waits until a process has passed the closed gate, although an earlier one that was killed there has left it as reached. */
+    passed: (name: string) => expect.poll(() => existsSync(closed(name)), { interval: 250 }).toBe(false),
+    /** Lets the paused process continue, and waits until the next one is paused. */
+    async next(name: string) {
+      this.close(name);
+      this.open(name);
+      await this.passed(name);
+    },
   };
 }
 

@@ -50,6 +50,19 @@ const unread = onceIfKept(async (tenant) => {
   return { path: { ...path, landingId }, body: { reviewer: "echo" } };
 });
 
+/** The tests of the base fail. */
+const waiting = onceIfKept(async (tenant) => {
+  const body = { kind: "folder", location: await createRepository(), testCommand: "false" };
+  const source = { repositoryId: (await tenant.call("Repositories.create", { body })).id };
+  const path = { sessionId: (await tenant.call("Sessions.create", { body: { agentType: "echo", source } })).id };
+  await expect.poll(async () => (await tenant.call("Sessions.read", { path })).source.state, PATIENT).toBe("ready");
+  await writeFile(join(tenant.gateway.workspaceOf(path.sessionId), "work"), "Work\n");
+  const { id: landingId } = await tenant.call("Landings.create", { path, body: {} });
+  await expect.poll(async () => (await tenant.call("Sessions.read", { path })).landing.state, PATIENT).toBe("waiting");
+  await whenDone(tenant, "landing.announce");
+  return { path: { ...path, landingId } };
+});
+
 const unapproved = onceIfKept(async (tenant) => {
   const { path, body } = await conflicting(tenant);
   return { path, body };
@@ -60,6 +73,7 @@ export default {
     "Landings.create": unapproved,
     "Landings.approve": held,
     "Landings.reject": repaired,
+    "Landings.retry": waiting,
     "Landings.review": unread,
     "Landings.list": async (tenant) => {
       await held(tenant);

@@ -43,6 +43,7 @@ export function landingClient(gateway: { readonly url: string }, token?: string)
     approve: (sessionId: string, body: object = {}) => act(sessionId, "approve", body),
     reject: (sessionId: string, comment: string) => act(sessionId, "reject", { comment }),
     askReviewer: (sessionId: string, reviewer = "reviewer") => act(sessionId, "review", { reviewer }),
+    retry: (sessionId: string) => act(sessionId, "retry"),
     stop: (sessionId: string) => act(sessionId, "stop"),
     /** Waits until the latest landing of a session has one of some states; by default until it needs no further step. */
     async until(
