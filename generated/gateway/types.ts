@@ -8232,8 +8232,8 @@ export type NotificationKind = string | "request" | "turnEnded" | "turnFailed" |
  * the request. `turnFailed` is sent after the same delay as a request. The sessions of an automation send it only for pauses, because a
  * failed run has its own notification.
  *
- * `landingHeld` goes to the member who approved the landing last, and is closed when somebody continues or stops the landing. If that member
- * can no longer continue it, it goes to the creator of the session, or else to the owners who can see the session. The turns of repairs
+ * `landingHeld` goes to the member who approved the landing last, and is closed when somebody continues the landing, or it ends. If that
+ * member can no longer continue it, it goes to the creator of the session, or else to the owners who can see the session. The turns of repairs
  * notify only of requests and pauses.
  *
  * Emails show HTML in the reports and questions of automations as text, and images as links. Like webhooks, push services must be public or

@@ -33,7 +33,7 @@ union NotificationKind {
   /** An automation waits for a decision of the person. */
   approval: "approval",
 
-  /** A landing that the person has approved is held. */
+  /** A landing that the person has approved is held, or has begun to wait for something other than its work. */
   landingHeld: "landingHeld",
 
   /** An automation reports a result. */
