@@ -86,11 +86,10 @@ export function testJob(parts: LandingParts): JobDefinition<StepInput> {
     const members = (await store.read(key))?.candidate?.members ?? [];
     const isWhole = async () => (await Promise.all([key, ...members].map((each) => store.isAt({ ...key, ...each })))).every(Boolean);
     // A batch that has lost a member cannot be merged, so its run would be wasted.
-    const event = await runWhile(parts, context, isWhole, (signal) => test(key, signal)).catch(async (error: unknown) => {
+    return runWhile(parts, context, isWhole, (signal) => test(key, signal)).catch(async (error: unknown) => {
       if (await isWhole()) throw error;
-      return null;
+      return { type: "regrouped" };
     });
-    return (await isWhole()) ? event : { type: "regrouped" };
   };
   return { ...COMMAND_JOB, type: TEST_JOB, ...stepHandlers(parts, work) };
 }

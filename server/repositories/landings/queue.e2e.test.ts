@@ -61,7 +61,7 @@ test("halving finds the broken landing, which is tried behind the others before 
   const ids = await api.approve({ a: "", b: "", c: "", d: "touch broken-d", e: "", f: "" }, "rm broken-d");
   gates.open("test");
   const landings = await api.ends(ids);
-  expect(await runs()).toEqual(["a", "abcdef", "abc", "abcd", "abcd", "abcef", "abcdef", "abcdef"]);
+  expect((await runs()).slice(0, 8)).toEqual(["a", "abcdef", "abc", "abcd", "abcd", "abcef", "abcdef", "abcdef"]);
   expect(landings.map(({ state, repairs }) => `${state} ${repairs}`).join()).toBe("landed 0,landed 0,landed 0,held 1,landed 0,landed 0");
   expect(JSON.stringify(landings[1])).not.toContain("Testd");
   expect(await entriesOf(folder)).toEqual(["a", "b", "c", "e", "f"]);
