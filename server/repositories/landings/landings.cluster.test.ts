@@ -12,7 +12,8 @@ import { ADD_CALLER, landingAgents, landingClient, RENAME, SHOP, TEST_COMMAND, U
 
 const startCluster = useBucketClusters();
 
-test.each(["SIGTERM", "SIGKILL"] as const)("a landing moves to a new worker after %s in its test, repair and push", async (signal) => {
+/** Starts a front and a worker, with a repository at a git server. */
+async function start() {
   const [cluster, server, folder, gates] = await Promise.all([startCluster(), GitServer.start(), temporaryFolder(), createGates()]);
   const [location, remote] = [await server.add("shop", SHOP), server.pathOf("shop")];
   writeHooks(remote, { "post-receive": gates.at("push") });
@@ -30,10 +31,16 @@ test.each(["SIGTERM", "SIGKILL"] as const)("a landing moves to a new worker afte
     AGENTS_FILE,
     DRAIN_TIME: "1000",
   };
-  let worker = await cluster.spawn(ofWorker);
+  const worker = await cluster.spawn(ofWorker);
   const api = landingClient(front, "acme~ada");
   const repository = await api.post("/repositories", { kind: "git", location, testCommand: `${gates.at("test")}; ${TEST_COMMAND}` });
   await expect.poll(() => api.call("GET", `/repositories/${repository.id}`), PATIENT).toMatchObject({ state: "ready" });
+  return { cluster, folder, gates, location, remote, ofWorker, worker, api, repository };
+}
+
+test.each(["SIGTERM", "SIGKILL"] as const)("a landing moves to a new worker after %s in its test, repair and push", async (signal) => {
+  const { cluster, folder, gates, location, remote, ofWorker, api, repository, ...first } = await start();
+  let { worker } = first;
   const repair = `${gates.at("repair")}; ${USE_NEW_NAME}; sed -i '/^[<=>]/d' notes.txt`;
   const id = await api.work(repository.id, `${ADD_CALLER}; echo Two >> notes.txt`, repair);
   await sh(folder, `git clone -q ${location} .; ${RENAME}; echo One >> notes.txt; git commit -qam Rename; git push -q`);
@@ -54,4 +61,19 @@ test.each(["SIGTERM", "SIGKILL"] as const)("a landing moves to a new worker afte
   expect(await entriesOf(remote)).toEqual(["Rename", "Work"]);
   expect(await sh(folder, `git pull -q; ${TEST_COMMAND}; cat notes.txt`)).toBe("Notes\nTwo\nOne");
   await expect.poll(() => api.call("GET", `/sessions/${id}`), PATIENT).toMatchObject({ archived: true, landing: { state: "landed" } });
+});
+
+test("landings on different workers share a run", async () => {
+  const { cluster, gates, remote, ofWorker, api, repository } = await start();
+  const ids = [await api.work(repository.id, "touch a"), await api.work(repository.id, "touch b")];
+  await cluster.spawn(ofWorker);
+  for (const name of "cde") ids.push(await api.work(repository.id, `touch ${name}`));
+  gates.close("test");
+  for (const [index, id] of ids.entries()) {
+    await api.land(id, { commitMessage: "abcde"[index] });
+    await gates.reached("test");
+  }
+  gates.open("test");
+  for (const id of ids.slice(1)) expect(JSON.stringify((await api.until(id)).steps)).toContain("for 4 landings together");
+  expect(await entriesOf(remote)).toEqual([..."abcde"]);
 });

@@ -58,7 +58,7 @@ test.each<[MergeBlocker, object | null, boolean]>([
   ["conflict", waits("Rule", 360, "blocked"), false],
   ["behind", waits("Rule", 360, "blocked"), true],
   ["other", waits("Rule", 360, "blocked"), true],
-  ["review", waits("Rule", 7 * 24 * 60, "blocked"), true],
+  ["review", { ...waits("Rule", 0), limit: { ms: 7 * 86_400_000, reason: "blocked", isForPerson: true } }, true],
   ["permission", HELD, true],
   ["draft", HELD, true],
 ])("the blocker %s, with and without a merge", (blocker, event, isReady) => {

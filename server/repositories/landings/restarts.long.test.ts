@@ -84,6 +84,27 @@ test("a kill before and after a server stores the push gives one entry, which a 
   expect(await entriesOf(remote)).toEqual(["Other", "Work"]);
 });
 
+test("a kill during the tests and the write of a batch merges each landing once", async () => {
+  const { api, folder, gates, repositoryId, killAt } = await start();
+  const ids: string[] = [];
+  for (const name of "abcd") ids.push(await api.work(repositoryId, `touch ${name}`));
+  gates.close("test");
+  for (const [index, id] of ids.entries()) {
+    await api.land(id, { commitMessage: "abcd"[index] });
+    await gates.reached("test");
+  }
+  await gates.next("test");
+  await killAt("test", "pre-merge-commit");
+  // The leader has passed its hook, and the first member is in its own.
+  await gates.reached("pre-merge-commit");
+  await gates.next("pre-merge-commit");
+  await killAt("pre-merge-commit", "post-merge");
+  await killAt("post-merge");
+  const landings = await Promise.all(ids.map((id) => api.until(id)));
+  expect(landings.map(({ commit }) => commit).join("\n")).toBe(await sh(folder, "git rev-list --first-parent --reverse -4 main"));
+  expect([await entriesOf(folder), await sh(folder, "git reflog main | grep -c merge")]).toEqual([[..."abcd"], "2"]);
+});
+
 test("a kill while a pull request is opened, checked and merged opens and merges one", async () => {
   const [{ api, gateway }, { github, repository, kind, location, token }] = await Promise.all([start(), startGithub()]);
   repository.rules = {};
