@@ -81,7 +81,7 @@ test("a check that the base fails too starts no repair, and without a test comma
   await report("failure");
   await until(/^waiting: base_fails/);
   await push({ "fix.txt": "" });
-  await until(/No check has started/);
+  await until(/^checking/);
   await report("success");
   const moved = await push({ "theirs.txt": "" });
   await until(/No check has started/);

@@ -156,6 +156,8 @@ test("a member or an API key needs the permission at the approval, and again at 
   expect(await bob.approve(id)).toMatchObject({ code: "FORBIDDEN" });
 
   await setRole("admin");
+  // The pass of the same files would be remembered.
+  await sh(gateway.workspaceOf(id), "touch second");
   await during(
     "test",
     () => bob.approve(id),
@@ -165,6 +167,7 @@ test("a member or an API key needs the permission at the approval, and again at 
 
   const permissions = ["session:read", "session:write"];
   const key = await api.post<{ id: string; key: string }>("/api-keys", { name: "CI", permissions: [...permissions, "credential:manage"] });
+  await sh(gateway.workspaceOf(id), "touch third");
   await during(
     "test",
     () => landingClient(gateway, key.key).approve(id),

@@ -41,9 +41,10 @@ test.each([
   ["merge:new merge:pass", "tests_passed", { acceptsFlaky: true }],
   ["merge:none", "tests_passed", {}],
   ["merge:pass", "tests_passed", { round: 1 }],
-  ["merge:none approved:new", "no_tests", { round: 1 }],
-  ["merge:none approved:unnamed base:pass", "no_tests", { round: 1 }],
-  ["merge:none approved:none base:none", "tests_passed", { round: 1 }],
+  ["merge:none base:pass", "no_tests", { round: 1 }],
+  ["merge:none base:none", "tests_passed", { round: 1 }],
+  ["merge:none base:unnamed approved:new", "no_tests", { round: 1, unread: {} }],
+  ["merge:none base:none approved:none", "tests_passed", { round: 1, unread: {} }],
 ])("the runs %s lead to %s, given %j", async (script, expected, fields) => {
   vi.spyOn(CheckpointDiff, "read").mockResolvedValue(FILES);
   const due = script.split(" ").map((run) => run.split(":"));
@@ -59,7 +60,7 @@ test.each([
     store: { queue: async () => [] },
     now: () => 0,
   };
-  const candidate = { base: { name: "main", commit: "c" }, baseTree: "base", tree: "merge" };
+  const candidate = { base: { name: "main", commit: "c" }, baseTree: "base", tree: "merge", unread: fields.unread };
   const landing = { work: {}, approval: { files: "approved", tests: { command: "go test" } }, candidate, round: 0, ...fields };
   const event = await testCandidate(stub(parts), "acme", stub(landing), AbortSignal.any([]));
   expect([event.type === "delayed" ? `waits: ${event.reason}` : event.type === "held" ? event.reason : event.type, due]).toEqual([

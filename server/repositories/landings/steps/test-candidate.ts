@@ -113,7 +113,9 @@ async function expectSteadyNewTests({ parts, key: { tenantId }, landing }: Testi
 /** The output of an unknown runner never shows a test, so only a comparison reveals that the tests no longer run. */
 async function expectTestsAfterRepair({ key: { tenantId }, landing, runs }: Testing, { run }: TestOutcome): Promise<void> {
   if (landing.round === 0 || (await showsTests(tenantId, run))) return;
-  for (const before of [landing.approval.files, candidateOf(landing).baseTree]) {
+  const { baseTree, unread } = candidateOf(landing);
+  // The run of the base is usually remembered. That of the approved work would double the cost of each explained repair.
+  for (const before of unread === undefined ? [baseTree] : [baseTree, landing.approval.files]) {
     if (await showsTests(tenantId, await runs.once(before)))
       throw new Hold("no_tests", "After the repair, the test command succeeds without running a test. Before it, tests ran.");
   }
