@@ -99,7 +99,7 @@ function holderOfTurn(landing: StoredLanding, queue: Queue): StoredLanding | und
   return landing.hasTurn ? undefined : queue.find((other) => other.hasTurn && isActive(other) && shareFile(landing, other));
 }
 
-/** Those that wait for a turn do not count, so that no two landings wait for each other. */
+/** Landings that wait for a turn do not count, so that no two landings wait for each other. */
 function mayHelp(landing: StoredLanding, queue: Queue): boolean {
   const { way, deferredAt } = landing;
   return way !== "pull_request" && deferredAt === undefined && isActive(landing) && holderOfTurn(landing, queue) === undefined;

@@ -104,7 +104,7 @@ export interface Member extends Pick<StoredLanding, "sessionId" | "step"> {
 export interface Offer {
   /** The commit of the base against which its work was checked. */
   readonly base: string;
-  /** Those of its candidate; undefined if it needs a run of its own. */
+  /** The conditions of its candidate; undefined if it needs a run of its own. */
   readonly conditions?: string | undefined;
 }
 

@@ -3,7 +3,7 @@ import type { Statement } from "../../core/storage/requests.ts";
 import type { EndedRun } from "../test-runs/test-worker.ts";
 import type { Candidate, StoredLanding } from "./stored-landing.ts";
 
-/** What is known of the tests of a tree. */
+/** The known results of the tests of a tree. */
 export interface TreeResult {
   /** The last run. */
   readonly run: EndedRun;
