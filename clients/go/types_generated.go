@@ -7482,7 +7482,7 @@ type LandingQueue struct {
 type LandingStep struct {
 	// Time of the step.
 	At time.Time `json:"at"`
-	// Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command. Values: `approved`, `rejected`, `passed`, `failed`, `flaky`, `fixed`, `repair`, `review`, `pushed`, `rerun`, `waiting`, `held`, `ended`.
+	// Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command or of a merge with a fork. Values: `approved`, `rejected`, `passed`, `failed`, `flaky`, `fixed`, `repair`, `review`, `pushed`, `rerun`, `waiting`, `held`, `ended`.
 	Kind string `json:"kind"`
 	// Description for people.
 	Text string `json:"text"`

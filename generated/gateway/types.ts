@@ -6798,7 +6798,7 @@ export interface LandingStatus {
 export interface LandingStep {
   /** Time of the step. */
   at: Instant;
-  /** Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command. */
+  /** Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command or of a merge with a fork. */
   kind: "approved" | "rejected" | "passed" | "failed" | "flaky" | "fixed" | "repair" | "review" | "pushed" | "rerun" | "waiting" | "held" | "ended";
   /** Description for people. */
   text: ErrorMessage;

@@ -45,7 +45,7 @@ const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
   review_ended: ["await_review"],
   reviewer_chosen: ["held"],
   review_passed: ["review"],
-  fixed: ["fix"],
+  fixed: ["fix", "prepare"],
   tests_passed: ["test"],
   needs_repair: ["review", "test", "watch"],
   repair_paused: ["repair"],
@@ -173,6 +173,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       else enter(landing, "fix", `Running ${landing.approval.fixCommand}`);
       break;
     case "fixed":
+      landing.candidate = event.candidate ?? landing.candidate;
       endFix(landing, event);
       break;
     case "review_running":

@@ -1,7 +1,7 @@
 import { requirePermission } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Requester } from "../../sessions/api/background/member-call.ts";
-import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
+import type { SessionKey, SessionOperation } from "../../sessions/directory/owner-calls.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import type { AutomationCosts } from "../jobs/automation-costs.ts";
 import type { JobParts } from "../jobs/job-parts.ts";
@@ -10,6 +10,7 @@ import type { Reviews } from "../reviews/reviews.ts";
 import type { TestRuns } from "../test-runs/test-runs-module.ts";
 import type { EndedRun } from "../test-runs/test-worker.ts";
 import type { LandingEvent } from "./landing-events.ts";
+import type { LoggedState } from "./fork-point.ts";
 import type { LandingKey, LandingStore } from "./landing-store.ts";
 import type { Candidate, Entry, StoredLanding } from "./stored-landing.ts";
 
@@ -29,6 +30,7 @@ export interface LandingParts extends JobParts, TestRuns, DeliveryServices {
   readonly runStep: (request: StepRequest, signal: AbortSignal) => Promise<LandingEvent | null>;
   /** Runs the fix command of a landing on a tree of its session's store, on a worker. */
   readonly runFix: (request: SessionKey & Required<LandingKey> & { readonly tree: string }, signal: AbortSignal) => Promise<EndedRun>;
+  readonly readStates: SessionOperation<object, LoggedState[]>;
 }
 
 /** Whether a landing needs `credential:manage`. Pure. */

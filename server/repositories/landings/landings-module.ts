@@ -5,7 +5,9 @@ import type { AutomationCosts } from "../jobs/automation-costs.ts";
 import type { repositoriesModule } from "../repositories-module.ts";
 import type { Reviews } from "../reviews/reviews.ts";
 import type { TestRuns } from "../test-runs/test-runs-module.ts";
+import { readStates } from "./fork-point.ts";
 import { admitJob, announceJob, fixRuns, stepJobs, stepRuns, testJob } from "./landing-jobs.ts";
+
 import type { LandingParts } from "./landing-parts.ts";
 import { LandingStore } from "./landing-store.ts";
 import { Landings } from "./landings.ts";
@@ -36,6 +38,7 @@ export function landingsModule(context: ModuleContext, { sessions, people, repos
     runner: testRuns.runner,
     runStep: (request, signal) => runStep(request, signal),
     runFix: (request, signal) => runFix(request, signal),
+    readStates: sessions.owners.define("landing.states", (session) => readStates(context.storage, session)),
   };
   const [runStep, runFix] = [stepRuns(parts), fixRuns(parts)];
   const [service, sessionTests] = [new Landings(parts), new SessionTests(parts)];

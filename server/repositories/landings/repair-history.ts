@@ -23,11 +23,8 @@ export interface RepairTurn {
 }
 
 /** Returns the events that the functions below need. */
-export async function readRepairEvents(storage: Storage, { log }: SessionRuntime): Promise<DurableEvent[]> {
-  // A session without events has no database yet.
-  if (log.lastSeq === 0) return [];
-  await log.whenPersisted();
-  const rows = await (await upToDateQuery(storage, log.id))<{ json: string }>(EVENTS, []);
+export async function readRepairEvents(storage: Storage, session: SessionRuntime): Promise<DurableEvent[]> {
+  const rows = await queryLog<{ json: string }>(storage, session, EVENTS);
   return rows.map(({ json }) => JSON.parse(json) as DurableEvent);
 }
 
@@ -98,4 +95,11 @@ function withoutRewound(events: readonly DurableEvent[]): DurableEvent[] {
 function withoutUndone(events: readonly DurableEvent[]): DurableEvent[] {
   const undone = new Set(events.flatMap((event) => (event.type === "changes.restored" ? event.discardId : [])));
   return events.filter((event) => !("discardId" in event && undone.has(event.discardId)));
+}
+
+export async function queryLog<Row>(storage: Storage, { log }: SessionRuntime, sql: string): Promise<Row[]> {
+  // A session without events has no database yet.
+  if (log.lastSeq === 0) return [];
+  await log.whenPersisted();
+  return (await upToDateQuery(storage, log.id))<Row>(sql, []);
 }

@@ -5,6 +5,7 @@ import { changedPaths } from "../../../sessions/changes/tree-diff.ts";
 import { type MergedTree, mergeTree } from "../../../sessions/changes/trees.ts";
 import type { CheckpointStore } from "../../../sessions/git/checkpoint-store.ts";
 import { treeOf } from "../../../sessions/git/store-queries.ts";
+import type { Tip } from "../../branch/branch-tips.ts";
 import { abbreviatedPaths, overlay } from "../../git-commands.ts";
 import { reportsUnreachable } from "../../test-runs/run-trouble.ts";
 import { MAX_OUTPUT_LENGTH, withoutMiddle } from "../../test-runs/verdicts/feedback-prompt.ts";
@@ -107,25 +108,44 @@ async function run({ parts, key, landing, session, store, notes, signal }: FixSt
 
 /** Gives the session's branch the base and the output. @param isCleared whether nothing in the command's input was unread */
 async function commit(step: FixStep, before: Pick<MergedTree, "tree" | "conflicts">, tree: string, isCleared: boolean): Promise<Fixed> {
-  const { parts, key, landing, workspace, store, notes } = step;
-  if (!(await parts.store.isAt(key))) return {};
-  let { work } = await workspace.read();
-  // An earlier attempt may have committed it.
-  if (work.head === landing.work.head || (await treeOf(store.git, work.head)) !== tree) {
-    expectUnchanged(landing, work);
-    const message = `${subjectWith(landing.options.commitMessage, "fix")}\n\nWritten by the repository's fix command, after the approval.\n`;
-    const call = await step.call();
-    const { outcome, head } = await workspace.update(call, { method: "merge" }, candidateOf(landing).base, { tree, message });
-    // Files that are not part of the work are in the way.
-    if (outcome === "conflicts") await workspace.update(call, { action: "abort" });
-    if (outcome !== "updated") return {};
-    work = await workspace.seal(head ?? work.head);
-    if ((await treeOf(store.git, work.head)) !== tree) throw editedByOthers();
-  }
+  const { landing, store, notes } = step;
+  const message = `${subjectWith(landing.options.commitMessage, "fix")}\n\nWritten by the repository's fix command, after the approval.\n`;
+  const committed = await commitWithBase(step, candidateOf(landing).base, before.tree, { tree, message }, isCleared);
+  if (committed === null) return {};
   const written = (await changedPaths(store.git, before.tree, tree)).map(({ path }) => path);
   const paths = abbreviatedPaths([...new Set([...before.conflicts, ...written])]);
   notes.push({ kind: "fixed", text: `The gateway has run the fix command, and updated ${paths}.` });
-  const isAllowed = await expectUnprotected(step, { tree: before.tree, isClean: true, conflicts: [], stages: [] }, tree).then(
+  return committed;
+}
+
+/**
+ * Commits a tree to the session's branch as a merge of the base. Returns null if that is not possible.
+ *
+ * @param before the tree that the gateway has changed. The work does not stay cleared if protected files differ from it.
+ */
+export async function commitWithBase(
+  step: Step,
+  base: Tip,
+  before: string,
+  { tree, message }: { readonly tree: string; readonly message: string },
+  isCleared: boolean,
+): Promise<Fixed | null> {
+  const { parts, key, landing, workspace } = step;
+  if (!(await parts.store.isAt(key))) return null;
+  const { git } = await workspace.store();
+  let { work } = await workspace.read();
+  // An earlier attempt may have committed it.
+  if (work.head === landing.work.head || (await treeOf(git, work.head)) !== tree) {
+    expectUnchanged(landing, work);
+    const call = await step.call();
+    const { outcome, head } = await workspace.update(call, { method: "merge" }, base, { tree, message });
+    // Files that are not part of the work are in the way.
+    if (outcome === "conflicts") await workspace.update(call, { action: "abort" });
+    if (outcome !== "updated") return null;
+    work = await workspace.seal(head ?? work.head);
+    if ((await treeOf(git, work.head)) !== tree) throw editedByOthers();
+  }
+  const isAllowed = await expectUnprotected(step, { tree: before, isClean: true, conflicts: [], stages: [] }, tree).then(
     () => true,
     (error: unknown) => (error instanceof Hold ? false : Promise.reject(error)),
   );

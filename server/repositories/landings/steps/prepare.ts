@@ -8,6 +8,7 @@ import { queueOf } from "../stored-landing.ts";
 import { chooseMembers } from "./batch.ts";
 import { expectUnprotected, findUnread, isExplained } from "./guard.ts";
 import { endedElsewhere } from "./pull-request.ts";
+import { commitFromForkPoint, mergeFromForkPoint } from "./relatives.ts";
 import { expectUnchanged, Hold, type Step } from "./step.ts";
 
 /** Maximum number of files by which a landing takes turns with others. */
@@ -20,7 +21,7 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   const ended = await endedElsewhere(step);
   if (ended !== null) return ended;
   await step.call();
-  expectUnchanged(landing, (await workspace.read()).work);
+  const { work: present } = await workspace.read();
   const base = await workspace.fetchBase();
   const store = await workspace.store();
   await expectSameHistory(step, base.commit);
@@ -28,9 +29,17 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   // A pull request gets the base merged into its branch. Otherwise the work is merged into the base.
   const merge = (head: string) =>
     landing.way === "pull_request" ? mergeTree(store, head, base.commit) : mergeTree(store, base.commit, head);
-  const { tree, isClean, conflicts } = await merge(work.head);
-  const conditions = await conditionsOf(step);
-  const candidate = { base, baseTree: await treeOf(store.git, base.commit), tree, conditions };
+  const plain = await merge(work.head);
+  const { tree, isClean, conflicts } = plain;
+  const candidate = { base, baseTree: await treeOf(store.git, base.commit), tree, conditions: await conditionsOf(step) };
+  // An offer for a batch changes nothing.
+  const resolved = landing.phase === "queue" ? null : await mergeFromForkPoint(step, candidate, plain);
+  const isInBase = resolved === candidate.baseTree && work.head === approval.head;
+  const fixed = resolved === null || isInBase ? null : await commitFromForkPoint(step, candidate, plain, resolved);
+  if (fixed !== null) return fixed;
+  // Not earlier, because an interrupted attempt may have made that commit.
+  expectUnchanged(landing, present);
+  if (isInBase) return nothingLeft(step, base.name);
   const paths = [...new Set([...conflicts, ...(await store.changedPaths(candidate.baseTree, tree, signal))])].slice(0, MAX_PATHS);
   const queue = landing.hasLane ? await parts.store.queue(key.tenantId, queueOf(landing)) : [];
   // Turns begin only in the lane, so that two landings never get one for the same file.
@@ -46,8 +55,7 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   const isRepaired = approved !== null && (approved.tree !== tree || !approved.isClean);
   if (tree === candidate.baseTree) {
     if (isRepaired) throw new Hold("repair_failed", "The repair has undone all of the approved work.");
-    const advice = landing.pushed === undefined ? "" : " Close the pull request.";
-    return { type: "merged", message: `Nothing was left to merge: ${base.name} already has these files.${advice}` };
+    return nothingLeft(step, base.name);
   }
   if (isRepaired) await expectUnprotected(step, approved, tree);
   const repairs = isRepaired && { approvedTree: approved.tree, unread: await findUnread(step, candidate) };
@@ -60,6 +68,11 @@ export async function prepare(step: Step): Promise<LandingEvent> {
 async function conditionsOf({ parts, key, landing: { approval }, session, workspace }: Step): Promise<string> {
   const rules = await (await parts.runner()).conditionsOf(key.tenantId, session.record);
   return hash("sha256", JSON.stringify([approval.tests, rules, workspace.skipped]));
+}
+
+function nothingLeft({ landing }: Step, base: string): LandingEvent {
+  const advice = landing.pushed === undefined ? "" : " Close the pull request.";
+  return { type: "merged", message: `Nothing was left to merge: ${base} already has these files.${advice}` };
 }
 
 /** The merge must not bring back commits that somebody has removed from the base, for example because they had a secret. */
