@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
-import type { Landing, LandingStep } from "#sdk";
-import { landingDetail, landingSummary } from "./landing.ts";
+import type { Landing, LandingQueue, LandingStep } from "#sdk";
+import { landingDetail, landingPlace, landingSummary, remainingTests } from "./landing.ts";
 
 const landing = (fields: Partial<Landing>) => ({ state: "landed", repairs: 0, steps: [], ...fields }) as Landing;
 const steps = (...kinds: LandingStep["kind"][]) => kinds.map((kind) => ({ at: "", kind, text: `<${kind}>` }));
+const placed = (fields: Partial<LandingQueue>) => ({ queue: { ahead: 0, testedWith: [], waitsFor: [], ...fields } });
 const tokens = { inputTokens: 1, outputTokens: 1 };
 
 test.each<[Partial<Landing>, string]>([
@@ -16,6 +17,31 @@ test.each<[Partial<Landing>, string]>([
   expect(landingDetail(landing(fields))).toBe(expected);
 });
 
+test.each<[Partial<Landing>, string]>([
+  [{}, ""],
+  [placed({}), ""],
+  [placed({ batchSize: 1 }), ""],
+  [placed({ batchSize: 3, testedWith: ["a", "b"] }), "It is tested together with a and b."],
+  [placed({ batchSize: 3, testedWith: ["unknown"] }), "It is tested together with 2 other landings."],
+  [placed({ batchSize: 6, testedWith: ["a", "b", "c", "d"] }), "It is tested together with a, b, c and 2 other landings."],
+  [{ ...placed({ batchSize: 2, testedWith: ["a"] }), state: "merging" }, "It is merged together with a."],
+  [placed({ ahead: 2, waitsFor: ["a"] }), "It is behind a and 1 other landing."],
+  [{ retryAt: "2026-03-12T23:21:00Z", updatedAt: "2026-03-12T23:11:00Z" }, "It tries again at 00:21 at the latest."],
+])("the place of %j is %j", (fields, expected) => {
+  expect(landingPlace(landing(fields), (id) => (id === "unknown" ? undefined : id), "Europe/Berlin").join("")).toBe(expected);
+});
+
+test.each([
+  [[], ""],
+  [[-1], "The test run takes longer than the last time."],
+  [[59], "The test run ends in less than a minute."],
+  [[60], "The test run ends in about 1 minute."],
+  [[-1, 590], "The test run ends in about 10 minutes."],
+])("test runs that end in %j seconds are worded as %j", (seconds, expected) => {
+  const running = seconds.map((each) => landing(placed({ testsEndAt: new Date(each * 1000).toISOString() })));
+  expect(remainingTests([landing(placed({})), ...running], 0)).toBe(expected);
+});
+
 test("the summary counts each outcome, and adds up the costs by unit", () => {
   const cost = { amount: "0.25", currency: "USD" };
   const all: Partial<Landing>[] = [
@@ -25,10 +51,11 @@ test("the summary counts each outcome, and adds up the costs by unit", () => {
     { state: "held", repairs: 1, usage: { ...tokens, cost } },
     { state: "ready" },
     { state: "merging" },
+    { state: "waiting" },
     { state: "stopped" },
   ];
   expect(landingSummary(all.map(landing))).toBe(
-    "2 of 7 landed, 1 after repairs. 1 is ready to merge. 2 are held. 1 is in progress. 1 was stopped. Repairs cost 0.25 USD, 0.3 credits.",
+    "2 of 8 landed, 1 after repairs. 1 is ready to merge. 2 are held. 1 is waiting. 1 is in progress. 1 was stopped. Repairs cost 0.25 USD, 0.3 credits.",
   );
   expect(landingSummary([landing({ usage: tokens })])).toBe("1 of 1 landed.");
 });

@@ -2,6 +2,10 @@ import type { Landing, LandingFinding, LandingState, LandingStatus } from "#sdk"
 import { addDecimals } from "#sdk/view/decimals";
 import { usageCost } from "./cost-text.ts";
 import { counted } from "./counted.ts";
+import { resetTime } from "./pause-text.ts";
+
+/** Maximum number of the sessions that a place names. */
+const MAX_NAMES = 3;
 
 /** Whether a landing has not ended. A held one is open. Pure. */
 export function isOpenLanding(status: Pick<LandingStatus, "state"> | undefined): boolean {
@@ -25,6 +29,36 @@ export function landingDetail({ state, message, repairs, steps, findings = [] }:
   return `${result} ${unchecked === 0 ? "" : `${counted(unchecked, "finding is", "findings are")} unchecked.`}`.replace(/\s+/g, " ").trim();
 }
 
+/**
+ * Words the place of a landing in its queue, or its next attempt, as pieces of text and names. May be empty. Pure.
+ * @param nameOf returns undefined for a session that is only counted
+ */
+export function landingPlace<Name>(
+  { state, queue, retryAt, updatedAt }: Landing,
+  nameOf: (sessionId: string) => Name | undefined,
+  timeZone?: string,
+): (Name | string)[] {
+  if (retryAt !== undefined) return [`It tries again at ${resetTime(retryAt, Date.parse(updatedAt), timeZone)} at the latest.`];
+  if (queue === undefined) return [];
+  const [start, sessionIds, total] =
+    queue.batchSize === undefined
+      ? ["It is behind ", queue.waitsFor, queue.ahead]
+      : [`It is ${state === "merging" ? "merged" : "tested"} together with `, queue.testedWith, queue.batchSize - 1];
+  const names = sessionIds.flatMap((id) => nameOf(id) ?? []).slice(0, MAX_NAMES) as Name[];
+  const all = total > names.length ? [...names, counted(total - names.length, "other landing")] : names;
+  const separator = (index: number) => (index === 0 ? start : index < all.length - 1 ? ", " : " and ");
+  return all.length === 0 ? [] : [...all.flatMap((name, index) => [separator(index), name]), "."];
+}
+
+/** Words the time until the test runs end that some landings are in or wait for. Empty without an estimate. Pure. */
+export function remainingTests(landings: readonly Landing[], now: number): string {
+  const ends = landings.flatMap(({ queue }) => (queue?.testsEndAt === undefined ? [] : Date.parse(queue.testsEndAt)));
+  if (ends.length === 0) return "";
+  const minutes = (Math.max(...ends) - now) / 60_000;
+  if (minutes < 0) return "The test run takes longer than the last time.";
+  return `The test run ends in ${minutes < 1 ? "less than a minute" : `about ${counted(Math.round(minutes), "minute")}`}.`;
+}
+
 const EFFECTS = { listed: "unchecked", pending: "reproduced", fixed: "fixed", blocking: "blocks the landing" };
 
 /** Words a finding that concerns a landing. Pure. */
@@ -42,6 +76,7 @@ export function landingSummary(landings: readonly Landing[]): string {
     `${having("landed").length} of ${landings.length} landed${repaired > 0 ? `, ${repaired} after repairs` : ""}.`,
     sentence(having("ready"), "is ready to merge", "are ready to merge"),
     sentence(having("held"), "is held", "are held"),
+    sentence(having("waiting"), "is waiting", "are waiting"),
     sentence(having("queued", "testing", "reviewing", "repairing", "checking", "merging"), "is in progress", "are in progress"),
     sentence(having("stopped"), "was stopped", "were stopped"),
     cost && `Repairs cost ${cost}.`,

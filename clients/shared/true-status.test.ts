@@ -25,6 +25,7 @@ test.each<[Partial<Session>, Partial<SessionActivity>, string]>([
   [landing("repairing"), { activeTurn, pendingCount: 1 }, "waiting: asks for permission"],
   [landing("repairing"), until("2026-03-12T23:21:00Z"), "paused: waits until 00:21"],
   [{ ...landing("held"), failure }, {}, "held: has a held landing"],
+  [landing("waiting"), {}, "paused: landing: waiting"],
   [landing("stopped"), {}, "idle: "],
 ])("%j with %j is %s", (fields, activity, expected) => {
   const session = { status: "ready", updatedAt: "2026-03-12T20:00:00Z", ...fields } as Session;

@@ -32,7 +32,8 @@ export function trueStatus(activity: SessionActivity, timeZone?: string): TrueSt
   // A newer gateway may have further reasons.
   if (pause !== undefined) return { kind: "held", text: HELD[pause.reason] ?? "is paused" };
   if (landing?.state === "held") return { kind: "held", text: "has a held landing" };
-  if (landing !== undefined && isOpenLanding(landing)) return { kind: "reviewing", text: `landing: ${landingStep(landing)}` };
+  if (landing !== undefined && isOpenLanding(landing))
+    return { kind: landing.state === "waiting" ? "paused" : "reviewing", text: `landing: ${landingStep(landing)}` };
   if (queuedTurns > 0) return { kind: "running", text: "Working" };
   if (background.length > 0) return { kind: "background", text: "works in the background" };
   if (session.reviewState !== undefined)

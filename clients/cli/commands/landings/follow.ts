@@ -1,5 +1,5 @@
 import type { Landing } from "#sdk";
-import { isOpenLanding, landingSummary } from "../../../shared/landing.ts";
+import { isOpenLanding, landingSummary, remainingTests } from "../../../shared/landing.ts";
 import { EXIT, type ExitCode } from "../../exit-codes.ts";
 import { sessionsAtWork } from "../../format/session-status.ts";
 import type { Clients } from "../../gateway/clients.ts";
@@ -7,7 +7,7 @@ import { follow } from "../../gateway/follow.ts";
 import type { Result } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
 import { harmless } from "../../style.ts";
-import { landingRows, landingsResult } from "./report.ts";
+import { landingRows, landingsResult, placeText, waitAdvice } from "./report.ts";
 
 const INTERRUPTED = "\nThe landings that have begun continue. List them with: diminuendo landings";
 
@@ -32,6 +32,7 @@ export async function startAndFollow(
   };
   let landings: Landing[] = [];
   let asking: string[] = [];
+  let advice: string | undefined;
   for (const id of sessionIds) {
     try {
       landings.push((await start(id)).body);
@@ -57,11 +58,16 @@ export async function startAndFollow(
       return { body: landings };
     },
     isRunning: (all) => waits && all.some((each) => isOpenLanding(each) && each.state !== "held"),
-    progressOf: (all) => harmless(landingSummary(all)),
-    notesOf: (all) => [
-      ...landingRows(all, ({ message }) => message),
-      ...asking.map((id) => `A repair needs an answer: diminuendo chat --session ${shortId(id)}`),
-    ],
+    progressOf: (all) => harmless(`${landingSummary(all)} ${remainingTests(all, Date.now())}`),
+    notesOf(all) {
+      advice ??= waitAdvice(all);
+      // Otherwise each merge would print all that are merely queued again.
+      const showsPlace = ({ message }: Landing) => all.length === 1 || message !== undefined;
+      return [
+        ...landingRows(all, (each) => (showsPlace(each) ? [each.message, placeText(each)] : [])),
+        ...asking.map((id) => `A repair needs an answer: diminuendo chat --session ${shortId(id)}`),
+      ].concat(advice ?? []);
+    },
   });
   if (waits) process.stderr.write("\n");
   const isDone = !waits || landings.every(({ state }) => state === "landed" || state === "ready");

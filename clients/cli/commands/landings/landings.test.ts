@@ -43,6 +43,35 @@ test("land outlasts a restart, names a repair that asks, and exits with 5 for a 
   expect(result).toMatchObject({ exitCode: 5, errors: expect.stringContaining("diminuendo chat --session aaaa") });
 });
 
+test("land follows a waiting landing, and explains the wait once", async () => {
+  const waiting = { ...landing("waiting"), message: "The tests of main fail.", retryAt: new Date().toISOString() };
+  const testing = { ...landing("testing"), queue: { ahead: 0, batchSize: 3, testedWith: ["bbbb"], waitsFor: [] } };
+  const states = [waiting, { ...waiting }, testing, landing("landed")];
+  const { exitCode, errors } = await run("land", "aaaa", { landings: { create: answer("queued"), list: () => [states.shift()] } });
+  expect(exitCode).toBe(0);
+  expect(errors.match(/main fail|tries again|landings \w+ aaaa|together.*/g)).toEqual([
+    "main fail",
+    "tries again",
+    "landings retry aaaa",
+    "landings stop aaaa",
+    "together with bbbb and 1 other landing.",
+  ]);
+});
+
+test("the list shows the place in the queue, and the commands for a waiting landing", async () => {
+  const queue = { ahead: 1, testedWith: [], waitsFor: ["cccc"], testsEndAt: new Date(Date.now() + 300_000).toISOString() };
+  const list = () => [landing("waiting"), { ...landing("queued"), sessionId: "bbbb", queue }];
+  const { text, footer } = await run("landings list", "--open", { landings: { list } });
+  expect(text).toContain("It is behind cccc. The test run ends in about 5 minutes.");
+  expect(footer).toContain("diminuendo landings retry aaaa");
+});
+
+test("retry continues the latest landing", async () => {
+  const landings = { list: async () => ({ body: { items: [landing("waiting")] } }), retry: answer("queued") };
+  expect(await run("landings retry", "aaaa --no-wait", { landings })).toMatchObject({ exitCode: 0 });
+  expect(landings.retry).toHaveBeenCalledWith({ sessionId: "aaaa", landingId: "l" });
+});
+
 test("Ctrl-C at a question starts no further landing", async () => {
   const create = vi.fn().mockRejectedValue(new DOMException("Aborted with Ctrl+C", "AbortError"));
   expect(await run("land", "aaaa bbbb", { landings: { create } })).toMatchObject({ exitCode: 130 });

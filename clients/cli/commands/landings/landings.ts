@@ -20,7 +20,7 @@ const LIST = command({
   about: "list the landings, newest first",
   example: "diminuendo landings list --open",
   options: {
-    open: { about: "only those that are in progress or held" },
+    open: { about: "only those that are in progress, waiting or held" },
     limit: { value: "N", about: "maximum number of landings (default: 50)", isCount: true },
   },
   run: async ({ options: { open, limit = 50 }, rest }) => landingsResult(await collect(rest.landings.list({ open }), limit)),
@@ -32,7 +32,7 @@ export const COMMANDS = [
     about: "approve the work of sessions, which the gateway then tests, repairs and merges",
     details:
       "It exits with 0 if all have landed or are ready, with 5 if one is held or stopped, and with 1 if one cannot start. The others " +
-      "start all the same. With --no-wait, 0 means that all have started. Ctrl-C ends only the wait.",
+      "start all the same. With --no-wait, 0 means that all have started. It follows a waiting landing until that continues. Ctrl-C ends only the wait.",
     example: "diminuendo land $ID --rounds 2",
     arguments: [{ ...SESSION, isRest: true }],
     options: {
@@ -134,6 +134,18 @@ export const COMMANDS = [
     },
   }),
   command({
+    name: "landings retry",
+    about: "let a waiting landing run its tests and those of the base again now",
+    example: "diminuendo landings retry $ID",
+    arguments: [SESSION],
+    options: { "no-wait": APPROVAL["no-wait"] },
+    confirmsDefault: true,
+    run({ args, options, rest, gateway }) {
+      const retry = async (id: string) => rest.landings.retry(await latest(rest, id));
+      return startAndFollow({ rest, gateway }, args, retry, !options["no-wait"]);
+    },
+  }),
+  command({
     name: "landings stop",
     about: "stop the landing of a session, and undo a held repair that nobody has read",
     details: "It exits with 1 if the work has landed already, and with 5 if the merge was sent and its result is not known yet.",
@@ -150,7 +162,7 @@ export const COMMANDS = [
   {
     ...LIST,
     name: "landings",
-    about: "list the landings; see also landings show, approve, review, reject and stop",
+    about: "list the landings; see also landings show, approve, review, reject, retry and stop",
     example: "diminuendo landings",
   },
 ];

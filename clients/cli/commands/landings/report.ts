@@ -2,7 +2,15 @@ import type { Landing, RestClient } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
 import { shellWord } from "../../../../packages/text-files/shell-words.ts";
 import { wrap } from "../../../../packages/text-files/wrap-text.ts";
-import { FIX_COMMAND_ADVICE, landingDetail, landingFinding, landingStep, landingSummary } from "../../../shared/landing.ts";
+import {
+  FIX_COMMAND_ADVICE,
+  landingDetail,
+  landingFinding,
+  landingPlace,
+  landingStep,
+  landingSummary,
+  remainingTests,
+} from "../../../shared/landing.ts";
 import type { Result } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
 import { harmless, marked, oneLine, utcSecond } from "../../style.ts";
@@ -11,13 +19,30 @@ const SUBJECT_LENGTH = 40;
 const INDENT = " ".repeat(10);
 const DETAIL_WIDTH = 80 - INDENT.length;
 
+/** Words the place of a landing in its queue, or its next attempt. May be empty. */
+export function placeText(landing: Landing): string {
+  return landingPlace(landing, shortId).join("");
+}
+
+/** Returns the commands for the first waiting landing; undefined if none waits. */
+export function waitAdvice(landings: readonly Landing[]): string | undefined {
+  const waiting = landings.find(({ state }) => state === "waiting");
+  if (waiting === undefined) return undefined;
+  const id = shortId(waiting.sessionId);
+  return `A waiting landing continues by itself.\nTest again now with: diminuendo landings retry ${id}\nOr stop with: diminuendo landings stop ${id}`;
+}
+
+function allDetails(landing: Landing): string[] {
+  return [landingDetail(landing), `${placeText(landing)} ${remainingTests([landing], Date.now())}`.trim()];
+}
+
 /** Returns a row for each landing, with its details on indented lines below it. */
-export function landingRows(landings: readonly Landing[], detailOf: (landing: Landing) => string | undefined = landingDetail): string[] {
+export function landingRows(landings: readonly Landing[], detailsOf: (landing: Landing) => (string | undefined)[] = allDetails): string[] {
   const rows = columns(landings.map((each) => [shortId(each.sessionId), oneLine(each.subject, SUBJECT_LENGTH), landingStep(each)])).split(
     "\n",
   );
   return landings.map((landing, index) => {
-    const detail = [detailOf(landing), landing.pullRequestUrl].flatMap((text) =>
+    const detail = [...detailsOf(landing), landing.pullRequestUrl].flatMap((text) =>
       text ? wrap(harmless(text).replace(/\s+/g, " "), DETAIL_WIDTH) : [],
     );
     return [rows[index], ...detail].join(`\n${INDENT}`);
@@ -30,7 +55,8 @@ export function landingsResult(landings: readonly Landing[]): Result {
   const table = landingRows(landings).join("\n");
   const latest = landings.filter((each) => each === landings.find(({ sessionId }) => sessionId === each.sessionId));
   const held = landings.filter(({ state }) => state === "held");
-  const footer = held.map(({ sessionId }) => `Review it with: diminuendo landings show ${shortId(sessionId)}`).join("\n");
+  const reviews = held.map(({ sessionId }) => `Review it with: diminuendo landings show ${shortId(sessionId)}`);
+  const footer = reviews.concat(waitAdvice(landings) ?? []).join("\n");
   return { json: landings, text: `${table}\n\n${harmless(landingSummary(latest))}`, ...(footer !== "" && { footer }) };
 }
 
@@ -63,8 +89,9 @@ export async function landingResult(rest: RestClient, landing: Landing): Promise
     const id = shortId(sessionId);
     const review = landing.reason === "unread" ? `\nLet a reviewer read it with: diminuendo landings review ${id} --reviewer AGENT` : "";
     const reject = landing.round > 0 ? `\nLet the agent try again with: diminuendo landings reject ${id} COMMENT` : "";
-    const footer = `\nContinue with: diminuendo landings approve ${id} --tree ${to}${review}${reject}\nOr stop with: diminuendo landings stop ${id}`;
-    return { json: { ...landing, tree: to, patch }, text, ...(state === "held" && { footer: (await fixAdvice(rest, landing)) + footer }) };
+    const decisions = `\nContinue with: diminuendo landings approve ${id} --tree ${to}${review}${reject}\nOr stop with: diminuendo landings stop ${id}`;
+    const footer = state === "held" ? (await fixAdvice(rest, landing)) + decisions : waitAdvice([landing]);
+    return { json: { ...landing, tree: to, patch }, text, ...(footer !== undefined && { footer }) };
   } catch (error) {
     return { json: landing, text: history, warning: harmless(`The changes cannot be read. ${(error as Error).message}`) };
   }
