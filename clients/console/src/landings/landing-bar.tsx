@@ -15,6 +15,7 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { FixCommandHint } from "./fix-command-hint.tsx";
 import { LandingFindings } from "./landing-findings.tsx";
+import { QueueLine } from "./landing-place.tsx";
 import { dismissed, shownFiles, useLanding } from "./landing-state.ts";
 import { RejectDialog } from "./reject-dialog.tsx";
 import { ReviewerDialog } from "./reviewer-dialog.tsx";
@@ -24,7 +25,10 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
   const { run, isBusy, problem } = useAction();
   const [showsSteps, setShowsSteps] = useState(false);
   const [choosesReviewer, setChoosesReviewer] = useState(false);
-  const { value: details } = useLanding(session, ["testing", "held", "ready", "landed"].includes(landing.state));
+  const { value: details } = useLanding(
+    session,
+    ["queued", "waiting", "testing", "merging", "held", "ready", "landed"].includes(landing.state),
+  );
   const [isRejecting, setRejecting] = useState(false);
   if (dismissed.all.value.has(landing.id)) return null;
   const { state, message } = landing;
@@ -56,10 +60,12 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
           <Button onClick={() => setChoosesReviewer(true)}>Ask a reviewer</Button>
         )}
         {state === "held" && landing.round > 0 && mayChange(session) && <Button onClick={() => setRejecting(true)}>Reject</Button>}
+        {state === "waiting" && mayChange(session) && <Button onClick={() => run(() => rest.landings.retry(key))}>Test again</Button>}
         <Button onClick={() => setShowsSteps(true)}>Steps</Button>
         {isOpenLanding(landing) && may("session:write") && <Button onClick={() => run(() => rest.landings.stop(key))}>Stop</Button>}
         {!isOpenLanding(landing) && <Button onClick={() => dismissed.set(landing.id, true)}>Dismiss</Button>}
       </div>
+      {details && <QueueLine landing={details} />}
       {details?.findings && <LandingFindings landing={details} />}
       <Problem message={problem} />
       {isRejecting && state === "held" && <RejectDialog {...key} onClose={() => setRejecting(false)} />}

@@ -15,6 +15,7 @@ import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
+import { LandingPlace, RemainingTests, useFreshPlaces } from "./landing-place.tsx";
 import { dismissed } from "./landing-state.ts";
 
 /** Number of the newest landings that the summary covers. */
@@ -27,7 +28,7 @@ export function LandingQueues(): JSX.Element {
   const { task: several, show, close } = useDialog<Session[]>();
   const statuses = [...(sessions.value?.values() ?? [])].flatMap(({ session }) => session.landing ?? []);
   const { value, problem } = useLoaded(readLandings, [JSON.stringify(statuses), recoveries.value]);
-  const landings = (value ?? []).filter(({ id }) => !dismissed.all.value.has(id));
+  const landings = useFreshPlaces(value, readOpen).filter(({ id }) => !dismissed.all.value.has(id));
   // A session that needs the person already has a card on the page.
   const waiting = new Set(groups.value.needsYou.map(({ session }) => session.id));
   const queued = landings.filter((landing) => isOpenLanding(landing) && !waiting.has(landing.sessionId));
@@ -46,7 +47,8 @@ export function LandingQueues(): JSX.Element {
       {[...queues].map(([key, queue]) => (
         <section key={key}>
           <h2>{visibleText(queueName(queue[0] as Landing))}</h2>
-          <ol class="card">{queue.map(landingRow)}</ol>
+          <RemainingTests landings={queue} />
+          <ol class="card">{queue.toSorted((a, b) => rank(a) - rank(b)).map(landingRow)}</ol>
         </section>
       ))}
       {ended.length > 0 && (
@@ -71,8 +73,17 @@ export function LandingQueues(): JSX.Element {
 /** Reads the newest landings and all open ones, oldest first. Of each session, only the latest counts. */
 async function readLandings(): Promise<Landing[]> {
   const { items, nextCursor } = (await rest.landings.list({ limit: NEWEST })).body;
-  const open = nextCursor === null ? [] : await Array.fromAsync(rest.landings.list({ open: true }));
+  const open = nextCursor === null ? [] : await readOpen();
   return [...Map.groupBy([...items, ...open], ({ sessionId }) => sessionId).values()].flatMap((all) => all.slice(0, 1)).reverse();
+}
+
+function readOpen(): Promise<Landing[]> {
+  return Array.fromAsync(rest.landings.list({ open: true, limit: NEWEST }));
+}
+
+/** Orders a queue: the landings that the gateway or an agent works on, the queued ones by their place, and the waiting ones. */
+function rank({ state, queue }: Landing): number {
+  return state === "waiting" ? Number.MAX_SAFE_INTEGER : (queue?.ahead ?? 0.5);
 }
 
 function hasWorkToLand(session: Session): boolean {
@@ -91,6 +102,7 @@ function landingRow(landing: Landing): JSX.Element {
       <div>
         <Link to={firstPage({ id: sessionId, landing })}>{visibleText(sessions.value?.get(sessionId)?.session.name || subject)}</Link>
         <p class={state === "landed" && message ? "needs-you" : "soft"}>{visibleText(landingDetail(landing))}</p>
+        <LandingPlace landing={landing} />
       </div>
       <span class={state === "held" ? "needs-you" : "soft"}>{landingStep(landing)}</span>
     </li>

@@ -1,0 +1,54 @@
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { Landing } from "#sdk";
+import { landingPlace, remainingTests } from "../../../shared/landing.ts";
+import { visibleText } from "../content/visible-text.tsx";
+import { rest } from "../gateway/rest.ts";
+import { firstPage } from "../gateway/session-groups.ts";
+import { sessions } from "../gateway/sessions.ts";
+import { now } from "../page/clock.ts";
+import { useInterval } from "../page/reloading.ts";
+import { Link } from "../ui/link.tsx";
+
+const REFRESH_MS = 5000;
+
+/** Returns loaded landings, and reads them again while one has a place in a queue, because no event reports its changes. */
+export function useFreshPlaces(loaded: Landing | readonly Landing[] | null, read: () => Promise<Landing[]>): Landing[] {
+  const [fresh, setFresh] = useState<{ readonly loaded: unknown; readonly landings: Landing[] }>();
+  const newer = fresh?.loaded === loaded ? fresh.landings : [];
+  const landings = [loaded ?? []].flat().map((each) => newer.find(({ id }) => id === each.id) ?? each);
+  useInterval(async () => {
+    // After a failure, the last places stay.
+    if (landings.some(({ queue }) => queue)) setFresh({ loaded, landings: await read().catch(() => newer) });
+  }, REFRESH_MS);
+  return landings;
+}
+
+/** The line of the landing bar with the place in the queue, and the time that the tests still take. */
+export function QueueLine({ landing: loaded }: { landing: Landing }): JSX.Element | null {
+  const read = async () => [(await rest.landings.read({ sessionId: loaded.sessionId, landingId: loaded.id })).body];
+  const [landing = loaded] = useFreshPlaces(loaded, read);
+  return <LandingPlace landing={landing} time={remainingTests([landing], now.value)} />;
+}
+
+/** The place of a landing in its queue, with links to the other sessions. */
+export function LandingPlace({ landing, time = "" }: { landing: Landing; time?: string }): JSX.Element | null {
+  const place = landingPlace(landing, sessionLink);
+  if (place.length === 0 && time === "") return null;
+  return (
+    <p class="soft landing-place">
+      {place} {time}
+    </p>
+  );
+}
+
+/** The time that the test run of a queue still takes. */
+export function RemainingTests({ landings }: { landings: readonly Landing[] }): JSX.Element | null {
+  const text = remainingTests(landings, now.value);
+  return text === "" ? null : <span class="soft">{text}</span>;
+}
+
+function sessionLink(sessionId: string): JSX.Element | undefined {
+  const session = sessions.value?.get(sessionId)?.session;
+  return session?.name ? <Link to={firstPage(session)}>{visibleText(session.name)}</Link> : undefined;
+}
