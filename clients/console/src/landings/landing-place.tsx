@@ -50,5 +50,5 @@ export function RemainingTests({ landings }: { landings: readonly Landing[] }): 
 
 function sessionLink(sessionId: string): JSX.Element | undefined {
   const session = sessions.value?.get(sessionId)?.session;
-  return session?.name ? <Link to={firstPage(session)}>{visibleText(session.name)}</Link> : undefined;
+  return session && <Link to={firstPage(session)}>{visibleText(session.name)}</Link>;
 }

@@ -18,7 +18,7 @@ import { CHANNEL_NAMES, type ChangeSettings, ChannelList } from "./channel-list.
 const KIND_NAMES: Record<Kind, string> = {
   request: "An agent waits for my answer",
   approval: "An automation waits for my decision",
-  landingHeld: "A landing of mine is held",
+  landingHeld: "A landing of mine is held or waiting",
   report: "An automation reports a result",
   automationFailed: "An automation has failed",
   turnFailed: "A turn of mine has failed",
