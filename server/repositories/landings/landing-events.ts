@@ -44,7 +44,13 @@ export type LandingEvent = Facts &
         /** With conflicts: whether the two sides explain the earlier repairs, so that the next one is compared with their result. */
         readonly isExplained?: boolean;
       }
-    | { readonly type: "fixed"; readonly work?: Work; readonly isCleared?: boolean; readonly unread?: Unread; readonly candidate?: Candidate }
+    | {
+        readonly type: "fixed";
+        readonly work?: Work;
+        readonly isCleared?: boolean;
+        readonly unread?: Unread;
+        readonly candidate?: Candidate;
+      }
     | { readonly type: "review_running" }
     | { readonly type: "review_ended" }
     | { readonly type: "findings_read" }

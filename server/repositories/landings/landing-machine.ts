@@ -1,21 +1,17 @@
 /* Decides the steps of a landing. Pure. */
-import type { HoldReason } from "../../../generated/gateway/types.ts";
 import { toMicros } from "../../billing/credits.ts";
-import { safeMessage, truncate } from "../../core/security/error-message.ts";
-import { isoTime } from "../../core/util/text.ts";
+import { safeMessage } from "../../core/security/error-message.ts";
 import { addUsage, costOf } from "../../sessions/api/background/turn-outcome.ts";
 import { abbreviatedPaths } from "../git-commands.ts";
-import type { LandingEvent, Note, WaitLimit } from "./landing-events.ts";
+import type { LandingEvent, Note } from "./landing-events.ts";
+import { DEFAULT_WAIT, delay, enter, hold, isSameDelay, needsLane, note, restart, wait } from "./landing-phases.ts";
 import { testingMessage } from "./landing-queue.ts";
 import {
   type Approval,
   candidateOf,
   clearedOf,
-  type DelayReason,
-  hasEnded,
   type Phase,
   type Postponed,
-  QUOTE_OPENING,
   type Repair,
   type StoredLanding,
   settledOf,
@@ -61,24 +57,9 @@ const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
   stop_requested: [...WORKING, "queue", "held"],
 };
 
-export const DEFAULT_WAIT: WaitLimit = { ms: 6 * 3_600_000, reason: "blocked" };
-/** Time for which a waiting landing keeps the lane, in ms. A host needs some seconds after each merge to check the next pull request. */
-const LANE_WAIT_MS = 20_000;
-/** The first and the longest time after which a landing tries again, in seconds. The time doubles in between. */
-const DELAYS: Readonly<Record<DelayReason, readonly [first: number, most: number]>> = {
-  base_fails: [300, 6 * 3600],
-  timed_out: [1800, 6 * 3600],
-  base_moves: [15, 300],
-  disk_full: [5, 120],
-  setup_failed: [15, 900],
-  not_run: [15, 900],
-};
 /** Number of tested merges that others may make outdated before the landing reports it. */
 const MAX_MOVES = 3;
-const MAX_STEPS = 100;
 const MAX_REJECTIONS = 5;
-/** Length to which the message of a hold is truncated if the agent's words follow. */
-const MAX_CAUSE = 200;
 
 type NewLanding = Pick<StoredLanding, "id" | "sessionId" | "repositoryId" | "way" | "base" | "options" | "approval">;
 
@@ -306,24 +287,6 @@ function meetObstacle(landing: StoredLanding, { reason, message }: LandingEvent 
   else hold(landing, reason, message);
 }
 
-type Delay = Pick<LandingEvent & { type: "delayed" }, "reason" | "message" | "base">;
-
-/** Leaves the queue until a cause outside of the work may have ended. */
-function delay(landing: StoredLanding, cause: Delay): void {
-  const { reason, message, base } = cause;
-  const count = landing.delay?.reason === reason ? landing.delay.count + 1 : 0;
-  const [first, most] = DELAYS[reason];
-  if (!isSameDelay(landing, cause)) note(landing, { kind: "waiting", text: message });
-  enter(landing, "wait", message);
-  if (landing.phase !== "wait") return;
-  const until = landing.updatedAt + 1000 * Math.min(first * 2 ** count, most);
-  Object.assign(landing, { reason, fixTried: undefined, delay: { reason, base, count, until } });
-}
-
-function isSameDelay({ delay: last }: StoredLanding, { reason, base }: Delay): boolean {
-  return last?.reason === reason && last.base?.commit === base?.commit;
-}
-
 function followBase(landing: StoredLanding, needsPush: boolean): void {
   if (needsPush) changePushed(landing, { result: "outdated" });
   else landing.moves = (landing.moves ?? 0) + 1;
@@ -332,22 +295,12 @@ function followBase(landing: StoredLanding, needsPush: boolean): void {
   else delay(landing, { reason: "base_moves", message });
 }
 
-/** A pull request takes the lane to begin its turn, and after its checks unless the host has a merge queue. */
-function needsLane({ way, pushed, work, needsTurn }: StoredLanding): boolean {
-  return needsTurn === true || way !== "pull_request" || (pushed?.commit === work.head && pushed.result === "passed" && !pushed.usesQueue);
-}
-
 /** Git itself rejects a write to a base that has moved, so repeating one needs no lane. */
 function send(landing: StoredLanding): void {
   const { stop, hasLane, isSent, way } = landing;
   landing.isSent = stop === undefined && isCleared(landing) && (hasLane || !needsLane(landing) || (isSent && way !== "pull_request"));
   if (!landing.isSent) restart(landing);
   else if (way === "pull_request") landing.message ??= "The server has been asked to merge the pull request.";
-}
-
-/** Continues with the newest commit of the base. */
-function restart(landing: StoredLanding): void {
-  enter(landing, needsLane(landing) && !landing.hasLane ? "queue" : "prepare");
 }
 
 function isCleared(landing: StoredLanding): boolean {
@@ -494,53 +447,4 @@ function acceptChecks(landing: StoredLanding, usesQueue: boolean): void {
 
 function changePushed({ pushed }: StoredLanding, fields: Partial<StoredLanding["pushed"]>): void {
   if (pushed !== undefined) Object.assign(pushed, fields);
-}
-
-function wait(landing: StoredLanding, { message, key = "", limit = DEFAULT_WAIT }: LandingEvent & { type: "waiting" }): void {
-  const now = landing.updatedAt;
-  const since = landing.waiting?.key === key ? landing.waiting.since : now;
-  Object.assign(landing, { waiting: { key, since }, message: safeMessage(message), isPaused: limit.isForPerson });
-  if (now - since >= LANE_WAIT_MS) landing.hasLane = false;
-  // A held landing would not notice the result of its merge.
-  if (now - since >= limit.ms && !landing.isSent) hold(landing, limit.reason, message);
-}
-
-function hold(landing: StoredLanding, reason: HoldReason, message: string): void {
-  const answer = reason === "repair_failed" || reason === "limit" ? landing.answer : undefined;
-  enter(landing, "held", answer === undefined ? message : `${truncate(message, MAX_CAUSE)}${QUOTE_OPENING}${answer}`);
-  if (landing.phase === "held") landing.reason = reason;
-}
-
-/** Begins a phase. A stop that has waited for the result of a merge takes effect now. */
-function enter(landing: StoredLanding, wanted: Phase, text?: string): void {
-  const stop = hasEnded(wanted) ? undefined : landing.stop;
-  const phase = stop === undefined ? wanted : "stopped";
-  const sentences = [stop?.message, text].filter((sentence) => sentence !== undefined);
-  const message = sentences.length === 0 ? undefined : safeMessage(sentences.join(" "));
-  // A repair has changed the files that `unread` describes.
-  if (landing.phase === "repair" && landing.candidate !== undefined) landing.candidate.unread = undefined;
-  Object.assign(landing, {
-    phase,
-    message,
-    step: landing.step + 1,
-    isSent: false,
-    reason: undefined,
-    waiting: undefined,
-    repair: undefined,
-    postponed: undefined,
-    offer: undefined,
-    entry: undefined,
-    isBatched: undefined,
-    isPaused: undefined,
-    testsEndAt: undefined,
-  });
-  if (phase === "held" || phase === "wait") landing.hasTurn = undefined;
-  landing.hasLane &&= needsLane(landing) && (phase === "prepare" || phase === "fix" || phase === "test" || phase === "merge");
-  const place = landing.commit === undefined ? landing.base : `${landing.base}, as commit ${landing.commit.slice(0, 10)}`;
-  const result = phase === "ready" ? "The pull request stays open." : `The work is in ${place}.`;
-  if (phase === "held" || hasEnded(phase)) note(landing, { kind: phase === "held" ? "held" : "ended", text: message ?? result });
-}
-
-function note(landing: StoredLanding, { text, ...fields }: Note): void {
-  landing.steps = [...landing.steps, { at: isoTime(landing.updatedAt), ...fields, text: safeMessage(text) }].slice(-MAX_STEPS);
 }

@@ -9,8 +9,8 @@ import type { repositoriesModule } from "../repositories-module.ts";
 import type { Reviews } from "../reviews/reviews.ts";
 import type { TestRuns } from "../test-runs/test-runs-module.ts";
 import type { EndedRun } from "../test-runs/test-worker.ts";
-import type { LandingEvent } from "./landing-events.ts";
 import type { LoggedState } from "./fork-point.ts";
+import type { LandingEvent } from "./landing-events.ts";
 import type { LandingKey, LandingStore } from "./landing-store.ts";
 import type { Candidate, Entry, StoredLanding } from "./stored-landing.ts";
 

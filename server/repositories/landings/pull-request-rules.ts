@@ -3,7 +3,7 @@ import type { PullRequestCheck, SessionPullRequest } from "../../../generated/ga
 import { abbreviatedPaths } from "../git-commands.ts";
 import { digest } from "../pull-requests/feedback/feedback.ts";
 import type { LandingEvent, Note, WaitLimit } from "./landing-events.ts";
-import { DEFAULT_WAIT } from "./landing-machine.ts";
+import { DEFAULT_WAIT } from "./landing-phases.ts";
 import type { StoredLanding } from "./stored-landing.ts";
 
 /** Time between two reads of a pull request, in ms. Its checks must be the same in two reads, because they appear one after the other. */
