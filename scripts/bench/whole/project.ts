@@ -1,11 +1,11 @@
 import { execFile } from "node:child_process";
-import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import type { SourceReference } from "../../../generated/gateway/types.ts";
 import { callRest } from "../gateway-client.ts";
 import { CHECKOUT } from "../gateway-process.ts";
-import { git, registerRepository } from "./repository.ts";
+import { commitFolder, registerRepository, writeFiles } from "./repository.ts";
 import { size } from "./settings.ts";
 
 /* A small project with real dependencies, in the versions that this repository uses. */
@@ -34,15 +34,10 @@ export async function createProject(folder: string): Promise<void> {
     "cart.js": "export const total = (items) => items.reduce((sum, item) => sum + item.price * item.quantity, 0);\n",
     "test/cart.test.js": testOfMugs(1),
   };
-  for (const [path, content] of Object.entries(files)) {
-    await mkdir(dirname(join(folder, path)), { recursive: true });
-    await writeFile(join(folder, path), content);
-  }
+  await writeFiles(folder, files);
   // Without the addresses in the lockfile, `npm ci` would need the user's settings to find the packages in the cache.
   await run("npm", ["install", "--no-offline", "--no-omit-lockfile-registry-resolved", "--cache", cache], { cwd: folder });
-  await git(folder, ["init", "--quiet", "--initial-branch=main"]);
-  await git(folder, ["add", "--all"]);
-  await git(folder, ["-c", "user.name=Bench", "-c", "user.email=bench@example.com", "commit", "--quiet", "--message=Begin"]);
+  await commitFolder(folder);
 }
 
 /** Returns the time of `npm ci` in a checkout without `node_modules`, in ms. */

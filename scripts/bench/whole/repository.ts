@@ -1,5 +1,6 @@
 import { execFile } from "node:child_process";
-import { mkdir } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import type { SourceReference } from "../../../generated/gateway/types.ts";
 import { callRest } from "../gateway-client.ts";
@@ -32,6 +33,21 @@ export async function generateRepository(folder: string, files: number, perFolde
   const input = commit("main", entries) + commit(WARM_UP_BRANCH, entries.slice(0, FILES_PER_FOLDER));
   await git(folder, ["-c", "pack.compression=1", "fast-import", "--quiet", "--depth=0"], input);
   await git(folder, ["read-tree", "--reset", "-u", "HEAD"]);
+}
+
+/** Writes files into a folder, and creates it if necessary. @param files content by path */
+export async function writeFiles(folder: string, files: Readonly<Record<string, string>>): Promise<void> {
+  for (const [path, content] of Object.entries(files)) {
+    await mkdir(dirname(join(folder, path)), { recursive: true });
+    await writeFile(join(folder, path), content);
+  }
+}
+
+/** Makes a folder a repository whose first commit has all of its files. */
+export async function commitFolder(folder: string): Promise<void> {
+  await git(folder, ["init", "--quiet", "--initial-branch=main"]);
+  await git(folder, ["add", "--all"]);
+  await git(folder, ["-c", "user.name=Bench", "-c", "user.email=bench@example.com", "commit", "--quiet", "--message=Begin"]);
 }
 
 /** Registers a folder with a gateway, and returns the source of its sessions. */
