@@ -16,6 +16,8 @@ export async function createGates() {
     /** @param describe returns the state to report if no process arrives */
     reached: (name: string, describe?: () => Promise<unknown>) =>
       expect.poll(async () => existsSync(reached(name)) || `${name}: ${JSON.stringify(await describe?.())}`, { interval: 250 }).toBe(true),
+    /** Whether a process has arrived, and the gate was not opened since. */
+    isReached: (name: string) => existsSync(reached(name)),
     open: (name: string) => rmSync(reached(name)),
     /** Waits until a process has passed the closed gate, although an earlier one that was killed there has left it as reached. */
     passed: (name: string) => expect.poll(() => existsSync(closed(name)), { interval: 250 }).toBe(false),
