@@ -201,8 +201,6 @@ test.each(RUNS)("by the way %s with seed %i, approved work lands once, and nothi
   await interleave(world);
   const { api, base, foreign, taskOf } = world;
   const [landings, trace] = [await world.landings(), world.trace.join("\n")];
-  if (process.env["TRACE"])
-    console.log(trace, "\n", await readFile(world.reflog, "utf8"), landings.map((l) => `${l.subject} ${l.state} ${l.repairs}`).join());
   expect(await untestedMoves(world), trace).toEqual([]);
 
   const landed = landings.filter(({ state }) => state === "landed").map(taskOf);

@@ -77,7 +77,8 @@ export function delay(landing: StoredLanding, cause: Delay): void {
   const { reason, message, base } = cause;
   const count = landing.delay?.reason === reason ? landing.delay.count + 1 : 0;
   const [first, most] = DELAYS[reason];
-  if (!isSameDelay(landing, cause)) note(landing, { kind: "waiting", text: message });
+  const text = landing.steps.at(-1)?.text === message ? "It waits until that changes." : message;
+  if (!isSameDelay(landing, cause)) note(landing, { kind: "waiting", text });
   enter(landing, "wait", message);
   if (landing.phase !== "wait") return;
   const until = landing.updatedAt + 1000 * Math.min(first * 2 ** count, most);

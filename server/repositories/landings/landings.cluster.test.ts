@@ -70,7 +70,7 @@ test("landings on different workers share a run", async () => {
   for (const name of "cde") ids.push(await api.work(repository.id, `touch ${name}`));
   gates.close("test");
   for (const [index, id] of ids.entries()) {
-    await api.land(id, { commitMessage: "abcde"[index] });
+    await api.land(id, { commitMessage: "abcde".charAt(index) });
     await gates.reached("test");
   }
   gates.open("test");

@@ -90,7 +90,7 @@ test("a kill during the tests and the write of a batch merges each landing once"
   for (const name of "abcd") ids.push(await api.work(repositoryId, `touch ${name}`));
   gates.close("test");
   for (const [index, id] of ids.entries()) {
-    await api.land(id, { commitMessage: "abcd"[index] });
+    await api.land(id, { commitMessage: "abcd".charAt(index) });
     await gates.reached("test");
   }
   await gates.next("test");

@@ -60,7 +60,11 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
           <Button onClick={() => setChoosesReviewer(true)}>Ask a reviewer</Button>
         )}
         {state === "held" && landing.round > 0 && mayChange(session) && <Button onClick={() => setRejecting(true)}>Reject</Button>}
-        {state === "waiting" && mayChange(session) && <Button onClick={() => run(() => rest.landings.retry(key))}>Test again</Button>}
+        {state === "waiting" && mayChange(session) && (
+          <Button disabled={isBusy} onClick={() => run(() => rest.landings.retry(key))}>
+            Test again
+          </Button>
+        )}
         <Button onClick={() => setShowsSteps(true)}>Steps</Button>
         {isOpenLanding(landing) && may("session:write") && <Button onClick={() => run(() => rest.landings.stop(key))}>Stop</Button>}
         {!isOpenLanding(landing) && <Button onClick={() => dismissed.set(landing.id, true)}>Dismiss</Button>}

@@ -60,7 +60,7 @@ test.each([
     store: { queue: async () => [] },
     now: () => 0,
   };
-  const candidate = { base: { name: "main", commit: "c" }, baseTree: "base", tree: "merge", unread: fields.unread };
+  const candidate = { base: { name: "main", commit: "c" }, baseTree: "base", tree: "merge", unread: "unread" in fields ? {} : undefined };
   const landing = { work: {}, approval: { files: "approved", tests: { command: "go test" } }, candidate, round: 0, ...fields };
   const event = await testCandidate(stub(parts), "acme", stub(landing), AbortSignal.any([]));
   expect([event.type === "delayed" ? `waits: ${event.reason}` : event.type === "held" ? event.reason : event.type, due]).toEqual([
