@@ -267,7 +267,7 @@ function resume(landing: StoredLanding, work: Work, decision: Note): void {
   askAgain(landing);
 }
 
-/** A person who continues a landing gets new test runs, and hears of a lasting cause again. */
+/** A person who continues a landing gets new test runs, and is notified of a lasting cause again. */
 function askAgain(landing: StoredLanding): void {
   Object.assign(landing, { askedAt: landing.updatedAt, delay: undefined, moves: undefined, fixTried: undefined });
   restart(landing);

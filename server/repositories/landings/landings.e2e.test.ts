@@ -161,7 +161,9 @@ test("all messages follow the conventions of the repository, and no approval lan
   await api.post(`/sessions/${id}/landings`, { maxRounds: 1 });
   expect(await api.until(id)).toMatchObject({ state: "held", message: expect.stringContaining("notes.txt") });
   await api.approve(id);
-  expect(await api.until(id)).toMatchObject({ state: "landed", repairs: 2 });
+  expect(await api.until(id)).toMatchObject({ reason: "unread", repairs: 2 });
+  await api.approve(id);
+  expect(await api.until(id)).toMatchObject({ state: "landed" });
   expect(await sh(folder, "git log --first-parent -2 --format=%s; cat notes.txt")).toBe("feat: add invoices\nfix: c\nNotes\nTwo\nOne");
 });
 
