@@ -140,6 +140,18 @@ test("a person can ask for another run of a red base", async () => {
   expect(await api.retry(id)).toMatchObject({ code: "INVALID_STATE" });
 });
 
+test("a server that has gone down since the last pass of the base starts no repair", async () => {
+  const { outage, repositoryId, ...api } = await start();
+  const testCommand = `[ ! -e ${outage} ] || { echo connection refused; exit 1; }`;
+  await api.call("PATCH", `/repositories/${repositoryId}`, { testCommand });
+  const [first, second] = [await api.work("touch task-a"), await api.work("touch task-b")];
+  await api.land(first);
+  await api.until(first);
+  await writeFile(outage, "");
+  await api.land(second);
+  expect(await api.until(second, ["waiting", "held"])).toMatchObject({ reason: "base_fails", repairs: 0 });
+});
+
 test("a suite that exceeds its time limit is reported as that, and a retry takes the new settings", async () => {
   const { repositoryId, ...api } = await start({ testCommand: "sleep 60", testTimeLimitMs: 1000 });
   const id = await api.work("touch task-a");

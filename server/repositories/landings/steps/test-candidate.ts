@@ -1,6 +1,7 @@
 import { fenced } from "../../../core/util/escaping.ts";
 import { reportsFullDisk } from "../../../core/util/full-disk.ts";
 import { CheckpointDiff } from "../../test-runs/checkpoint-diff.ts";
+import { reportsUnreachable } from "../../test-runs/run-trouble.ts";
 import { withTestRuns } from "../../test-runs/test-worker.ts";
 import { judgeNewTests, showsTests } from "../../test-runs/verdicts/verdict-tasks.ts";
 import type { LandingEvent } from "../landing-events.ts";
@@ -48,9 +49,12 @@ async function testBatch(step: Testing): Promise<LandingEvent> {
 /** @throws Hold */
 async function testMerge(step: Testing): Promise<LandingEvent> {
   const { parts, key, landing, runs } = step;
-  const { base, tree } = candidateOf(landing);
+  const { base, baseTree, tree } = candidateOf(landing);
   const own = await runs.test(`Tests failed together with ${base.name}`, tree).catch((error: unknown) => blameBase(step, error));
   if (own.failure !== undefined) {
+    // A remembered pass of the base may be from before a server went down.
+    if (!own.isRemembered && reportsUnreachable(own.run.output) && (await runs.known(baseTree))?.failures === 0)
+      await runs.attempt(baseTree);
     const ofBase = await expectGreenBase(step);
     // The failure of the work dates from the time when the base was red.
     if (ofBase.flaky !== undefined && !ofBase.isRemembered && own.isRemembered) return { type: "regrouped" };
