@@ -550,4 +550,7 @@ enum LandingRules {
    * the work, `commit` is the commit of the base that has it.
    */
   `REST-LANDING-4`,
+
+  /** If a landing is held with `limit` before any repair, rejecting, reviewing and retrying it fail with `INVALID_STATE`. */
+  `REST-LANDING-5`,
 }

@@ -10,13 +10,14 @@ import { create } from "./repositories.ts";
 const HOLD = "REST-LANDING-2";
 const STOP = "REST-LANDING-3";
 const MERGE = "REST-LANDING-4";
+const WRONG_STATE = "REST-LANDING-5";
 const TESTS = "REST-TESTS-1";
 
 /** Checks of landings and test runs, which need a git repository on the gateway's machine. */
 export const LANDING_CHECKS: readonly Check[] = [
   {
     id: "rest/repositories/landing",
-    covers: [HOLD, STOP, MERGE, TESTS],
+    covers: [HOLD, STOP, MERGE, WRONG_STATE, TESTS],
     about: "Work that fails its tests is held, and lands once it passes.",
     needs: {},
     async run(context) {
@@ -43,6 +44,9 @@ export const LANDING_CHECKS: readonly Check[] = [
       verifyMatch({ id: held }, await call("POST", `landings/${held}/approve`, {}), HOLD);
       verifyMatch({ state: "held", reason: "limit" }, await resultOf(held, HOLD), HOLD);
       verifyMatch("one", await git("show", "HEAD:value"), HOLD);
+      verifyMatch({ code: "INVALID_STATE" }, await call("POST", `landings/${held}/reject`, { comment: "No." }), WRONG_STATE);
+      verifyMatch({ code: "INVALID_STATE" }, await call("POST", `landings/${held}/review`, {}), WRONG_STATE);
+      verifyMatch({ code: "INVALID_STATE" }, await call("POST", `landings/${held}/retry`), WRONG_STATE);
       verifyMatch({ state: "stopped" }, await call("POST", `landings/${held}/stop`), STOP);
       verifyMatch({ code: "INVALID_STATE" }, await call("POST", `landings/${held}/approve`, {}), STOP);
 

@@ -17,6 +17,9 @@ export const LANDING_MUTANTS: readonly Mutant[] = [
   onAnswer({ name: "landed-elsewhere", rule: "REST-LANDING-4", about: "Reports a commit that the base lacks." }, (_request, answer) =>
     isObject(answer.body) && answer.body["state"] === "landed" ? { ...answer, body: { ...answer.body, commit: "1".repeat(40) } } : answer,
   ),
+  onRequest({ name: "landing-ignores-retry", rule: "REST-LANDING-5", about: "Answers a retry of a held landing." }, (request) =>
+    /\/landings\/[^/]+\/retry$/.test(request.path) ? { ...request, method: "GET", path: request.path.replace(/\/retry$/, "") } : request,
+  ),
   onAnswer({ name: "tests-never-outdated", rule: "REST-TESTS-1", about: "Reports an old test run as current." }, ({ path }, answer) =>
     path.endsWith("/tests") && isObject(answer.body) ? { ...answer, body: { ...answer.body, isOutdated: false } } : answer,
   ),

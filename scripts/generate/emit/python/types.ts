@@ -2,7 +2,7 @@ import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/mo
 import { referencedName } from "../../../../spec/protocol/src/schema-parts.ts";
 import { referencesOf } from "../../client-parts.ts";
 import { specFiles } from "../source-file.ts";
-import { docString, INDENT, importFrom, isName, listed, pythonLiteral, pythonModule } from "./source.ts";
+import { docString, INDENT, importFrom, isName, LINE_LENGTH, listed, pythonLiteral, pythonModule } from "./source.ts";
 
 /** Returns a type name as written in annotations: quoted if it is declared later. */
 type Spelling = (name: string) => string;
@@ -92,7 +92,9 @@ function typedDict(name: string, schema: JsonSchema, spelling: Spelling): string
   const members = Object.entries(schema.properties ?? {}).map(([member, property]) => {
     const type = pythonType(property, spelling);
     const isRequired = schema.required?.includes(member) ?? false;
-    return { member, type: isRequired ? type : `NotRequired[${type}]`, doc: property.description };
+    const isLong = isRequired && property.enum !== undefined && `${INDENT}${member}: ${type}`.length > LINE_LENGTH;
+    const whole = isLong ? listed("Literal[", (property.enum ?? []).map(pythonLiteral), "]", INDENT) : type;
+    return { member, type: isRequired ? whole : `NotRequired[${type}]`, doc: property.description };
   });
   if (members.some(({ member }) => !isName(member))) {
     const items = members.map(({ member, type }) => `${INDENT}${INDENT}${pythonLiteral(member)}: ${type},\n`);

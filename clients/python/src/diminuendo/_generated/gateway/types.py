@@ -7638,7 +7638,21 @@ class LandingStep(TypedDict):
 
     at: Instant
     """Time of the step."""
-    kind: Literal["approved", "rejected", "passed", "failed", "flaky", "fixed", "repair", "review", "pushed", "rerun", "waiting", "held", "ended"]
+    kind: Literal[
+        "approved",
+        "rejected",
+        "passed",
+        "failed",
+        "flaky",
+        "fixed",
+        "repair",
+        "review",
+        "pushed",
+        "rerun",
+        "waiting",
+        "held",
+        "ended",
+    ]
     """Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command or of a merge with a fork."""
     text: ErrorMessage
     """Description for people."""
