@@ -2,7 +2,7 @@ import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { JobPage, Landing, LandingPage, LandingState, LandingWay } from "../../../generated/gateway/types.ts";
-import { useSample } from "../../../scripts/test/sample.ts";
+import { currentSample } from "../../../scripts/test/sample.ts";
 import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
 import { seededRandom } from "../../test/fixtures/seeded-random.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
@@ -15,10 +15,10 @@ import { landingAgents, landingClient } from "./testing/test-landings.ts";
 
 /*
  * Disturbs a queue of landings during a test run, before a write of the base, and after one. Each action happens once at each of these
- * gates. The seed decides their order and their targets.
+ * gates. The seed chooses their order and their targets among those that the timing offers.
  */
 
-const SEEDS = Array.from({ length: useSample().size(1, 5, "SEEDS") }, (_, index) => index + 1);
+const SEEDS = Array.from({ length: currentSample().size(1, 5, "SEEDS") }, (_, index) => index + 1);
 const GATES = ["test", "before", "after"] as const;
 const CLOCK = new URL("testing/skipping-clock.js", import.meta.url);
 /** Number of open landings to which the queue is filled. */
