@@ -494,6 +494,7 @@ interface Landings {
    *
    * Fails with `INVALID_STATE` unless the landing is held with the reason `unread`, and with `CONFLICT` if the files have changed since.
    */
+  @summary("Lets a reviewer read a repair")
   @post
   @route("/sessions/{sessionId}/landings/{landingId}/review")
   @permission(Permission.sessionCreate, Permission.sessionWrite, Permission.sessionRead)
@@ -511,6 +512,7 @@ interface Landings {
    *
    * Fails with `INVALID_STATE` unless the landing is waiting, or if the repository has no test command that it needs.
    */
+  @summary("Tests a waiting landing again")
   @post
   @route("/sessions/{sessionId}/landings/{landingId}/retry")
   @permission(Permission.sessionWrite, Permission.sessionRead)
