@@ -269,7 +269,7 @@ function resume(landing: StoredLanding, work: Work, decision: Note): void {
 
 /** A person who continues a landing gets new test runs, and is notified of a lasting cause again. */
 function askAgain(landing: StoredLanding): void {
-  Object.assign(landing, { askedAt: landing.updatedAt, delay: undefined, moves: undefined, fixTried: undefined });
+  Object.assign(landing, { askedAt: landing.updatedAt, delay: undefined, moves: undefined, maxBatch: undefined, fixTried: undefined });
   restart(landing);
 }
 
@@ -279,6 +279,13 @@ function meetObstacle(landing: StoredLanding, { reason, message }: LandingEvent 
     // The other phases may have done a part of their work, which only a further attempt completes.
     if (phase === "prepare" || phase === "test" || phase === "review") delay(landing, { reason, message });
     else wait(landing, { type: "waiting", message, limit: { ...DEFAULT_WAIT, reason } });
+    return;
+  }
+  const members = landing.isSent ? (landing.candidate?.members ?? []) : [];
+  // The cause of a rejected write may be in any landing of the batch, and the message may name its files.
+  if (members.length > 0) {
+    landing.maxBatch = Math.ceil(members.length / 2);
+    restart(landing);
     return;
   }
   if (repair !== undefined && !repair.hasRun) landing.repairs--;

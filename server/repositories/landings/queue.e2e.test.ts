@@ -97,6 +97,15 @@ test("a member that is stopped, edited or rejected by a hook stays out, and the 
   expect(await runs()).toContain("abf");
 });
 
+test("halving finds the landing for which the folder rejects a batch, and holds no other", async () => {
+  const { folder, gates, runs, ...api } = await start();
+  const ids = await api.approve({ a: "", b: "", c: "", d: "", e: "" });
+  await sh(folder, "echo mine > task-d");
+  gates.open("test");
+  expect((await api.ends(ids)).map(({ reason, state }) => reason ?? state).join()).toBe("landed,landed,landed,blocked,landed");
+  expect((await runs()).slice(0, 3)).toEqual(["a", "abcde", "abc"]);
+});
+
 test("landings that share a file need one repair each, and others pass them", async () => {
   const { folder, gates, ...api } = await start();
   const line = (name: string) => `echo ${name} >> notes.txt`;

@@ -195,6 +195,8 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
     | undefined;
   /** Number of its tested merges that the base has made outdated. */
   moves?: number | undefined;
+  /** Maximum size of the batches that it leads, after the base has rejected a larger one. */
+  maxBatch?: number | undefined;
   reason?: HoldReason | undefined;
   message?: string | undefined;
   /** The condition that the phase waits on, and the time since which it has not changed. */

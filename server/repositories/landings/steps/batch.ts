@@ -34,7 +34,7 @@ export async function chooseMembers(step: Step, candidate: Candidate, queue: Que
   const results = [await memory.read(candidate.tree, landing.askedAt)];
   const members: Member[] = [];
   // On a red base, a later landing may turn the failure of the earlier ones into a pass.
-  const isDecided = () => members.length + 1 >= MAX_BATCH || (!ofBase?.failures && Boolean(results.at(-1)?.failures));
+  const isDecided = () => members.length + 1 >= (landing.maxBatch ?? MAX_BATCH) || (!ofBase?.failures && Boolean(results.at(-1)?.failures));
   if (isDecided()) return [];
   for await (const member of merged(step, candidate, queue)) {
     members.push(member);

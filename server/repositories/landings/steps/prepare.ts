@@ -42,6 +42,8 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   if (isInBase) return nothingLeft(step, base.name);
   const paths = [...new Set([...conflicts, ...(await store.changedPaths(candidate.baseTree, tree, signal))])].slice(0, MAX_PATHS);
   const queue = landing.hasLane ? await parts.store.queue(key.tenantId, queueOf(landing)) : [];
+  if (queue.some(({ entry }) => entry?.leader.landingId === landing.id))
+    return { type: "waiting", message: "The other landings of its batch are returning to the queue." };
   // Turns begin only in the lane, so that two landings never get one for the same file.
   const lacksTurn = !isClean && !landing.hasLane && !landing.hasTurn && landing.phase !== "queue";
   if (lacksTurn || blockerOf({ ...landing, paths }, queue) !== undefined) return { type: "requeued", paths, hasConflicts: !isClean };
