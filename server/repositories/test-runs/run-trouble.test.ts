@@ -24,6 +24,10 @@ test.each([
   ["Failed to establish a new connection: [Errno -3] Temporary failure in name resolution", true],
   ['go: example.com/a@v1.0.0: Get "https://proxy.example.com": dial tcp: lookup proxy.example.com: no such host', true],
   ["[7] Could not connect to server (Failed to connect to index.example.com port 443)", true],
+  ["go: example.com/a@v1.0.0: reading https://proxy.example.com/a.mod: 429 Too Many Requests", true],
+  ["go: example.com/a@v1.0.0: reading https://proxy.example.com/a.mod: 500 Internal Server Error", true],
+  ["curl: (22) The requested URL returned error: 503", true],
+  ["curl: (22) The requested URL returned error: 404", false],
   ["npm error 404 Not Found - GET https://registry.example.com/no-such-package", false],
   ["`npm ci` can only install packages when your package.json and package-lock.json are in sync", false],
 ])("the output %j shows an unreachable server: %s", (output, expected) => {

@@ -18,9 +18,9 @@ export async function unlessDiskFull(folder: string, result: TestRunResult): Pro
 }
 
 const UNREACHABLE =
-  /\b(ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ECONNRESET|ETIMEDOUT|ENETUNREACH|E50[234]|FETCH_50[234])\b|could ?n[o']t (resolve (host|proxy)|connect to)|failure in name resolution|name or service not known|no such host|connection (refused|reset|timed out)|network is unreachable|i\/o timeout|50[234]:? (service (temporarily )?unavailable|bad gateway|gateway time-?out)|too many 50[234] error|got 50[234]\b/i;
+  /\b(ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ECONNRESET|ETIMEDOUT|ENETUNREACH|(E|FETCH_)(429|50[0234]))\b|could ?n[o']t (resolve (host|proxy)|connect to)|failure in name resolution|name or service not known|no such host|connection (refused|reset|timed out)|network is unreachable|i\/o timeout|(429|50[0234]):? (too many requests|internal server error|service (temporarily )?unavailable|bad gateway|gateway time-?out)|(too many|got|returned error:) (429|50[0234])\b/i;
 
-/** Whether the output of a package manager says that a server was down. Pure. */
+/** Whether the output of a package manager says that a server was down or overloaded. Pure. */
 export function reportsUnreachable(output: string): boolean {
   return UNREACHABLE.test(output);
 }
