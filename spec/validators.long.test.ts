@@ -62,7 +62,7 @@ const GATEWAY_DEFAULTS: [string, string, unknown][] = [
   ["ConfigListParams", "limit", 1000],
   ["NewComparison", "permissions", "ask"],
   ["NewLanding", "maxRounds", 3],
-  ["NewLanding", "permissions", "ask"],
+  ["NewLanding", "permissions", "routine"],
   ["NewLanding", "stopBeforeMerge", false],
   ["NewLanding", "allowNoChecks", false],
   ["NewDraft", "plain", false],

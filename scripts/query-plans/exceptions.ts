@@ -18,6 +18,8 @@ export const SMALL: ReadonlySet<string> = new Set([
   ...["sqlite_autoindex_personal_credentials_2", "registry_personal_credentials_tenant_id_user_id_name_key"],
   // Read by member, who has at most `permissionRules` rows.
   "permission_rules_by_user",
+  // A fixed number of rows for each repository.
+  "test_results",
   // One row for each agent and member.
   "usage_limits",
   // A few rows for each person.
@@ -110,6 +112,14 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
       "server/repositories/comparisons/comparison-store.ts: FROM comparisons WHERE state",
       "server/repositories/landings/landing-store.ts: FROM landings WHERE number < ?",
     ],
+  },
+  {
+    reason: "Runs once for a decision about a landing, or for a conflict with a fork, and reads the log of one session.",
+    statements: ["server/repositories/landings/repair-history.ts: FROM events", "server/repositories/landings/fork-point.ts: FROM events"],
+  },
+  {
+    reason: "Runs only for a landing with conflicts, and reads the last thousand landings.",
+    statements: ["server/repositories/landings/steps/relatives.ts: FROM landings"],
   },
   {
     reason: "Runs for the holdings and the removal of a member, and once at a start for a tenant with former members.",

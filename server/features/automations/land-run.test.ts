@@ -72,7 +72,7 @@ test("a repair follows the policy, and only the hold notifies, until it ends", a
   await tenant.ok("bob", "PUT me/notifications", { channels: { turnEnded: ["inbox"] } });
   repair.succeed();
   const inbox = async () => (await tenant.ok("bob", "GET inbox")).items;
-  const text = `The landing is held. ${(await landings.until(sessionId)).message}`;
+  const text = `The landing is held. ${(await landings.until(sessionId)).message?.split(" The agent wrote: ")[0]}`;
   const open = { kind: "landingHeld", sessionId, title: "Tidy", text, closedAt: null };
   const closed = { ...open, closedAt: expect.any(String) };
   await expect.poll(inbox, PATIENT).toMatchObject([open]);

@@ -4,6 +4,7 @@ import type { Storage } from "../../core/storage/storage.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { queryLog } from "./repair-history.ts";
 
+// @reads events: only the logs show the checkpoints that two sessions share.
 const STATES = `
   SELECT seq, type, json ->> '$.ts' AS ts, json ->> '$.checkpoint' AS checkpoint, json ->> '$.afterSeq' AS afterSeq FROM events
   WHERE type IN ('checkpoint.created', 'session_rewound', 'changes.discarded', 'file_restored') ORDER BY seq`;

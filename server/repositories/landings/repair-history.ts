@@ -4,6 +4,7 @@ import type { Storage } from "../../core/storage/storage.ts";
 import { upToDateQuery } from "../../sessions/history/history.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 
+// @reads events: only the log shows who has changed the files since a repair.
 const EVENTS = `
   SELECT json_remove(json, '$.text') AS json FROM events WHERE type IN ('turn_started', 'checkpoint.created', 'session_rewound', 'file_saved',
     'changes.discarded', 'changes.restored', 'commit.delivered', 'landing.updated') ORDER BY seq`;

@@ -14,8 +14,8 @@ import { commitWithBase } from "./fix.ts";
 import type { Step } from "./step.ts";
 
 // @reads sessions: only a fork has copied events, so two sessions without any are not related.
-const LANDED = `SELECT document FROM landings WHERE phase = 'landed' AND session_id <> ?
-  AND EXISTS (SELECT 1 FROM sessions WHERE sessions.id IN (session_id, ?) AND copied_seq > 0)
+const LANDED = `SELECT document FROM landings WHERE number > (SELECT max(number) - 1000 FROM landings) AND phase = 'landed'
+  AND session_id <> ? AND EXISTS (SELECT 1 FROM sessions WHERE sessions.id IN (session_id, ?) AND copied_seq > 0)
   AND document ->> 'commit' IN (SELECT value FROM json_each(?)) ORDER BY number DESC LIMIT 50`;
 
 /** Returns a merge whose conflicting files are merged again from the fork point; null if the agent has to resolve them. */

@@ -57,7 +57,8 @@ const waiting = onceIfKept(async (tenant) => {
   const path = { sessionId: (await tenant.call("Sessions.create", { body: { agentType: "echo", source } })).id };
   await expect.poll(async () => (await tenant.call("Sessions.read", { path })).source.state, PATIENT).toBe("ready");
   await writeFile(join(tenant.gateway.workspaceOf(path.sessionId), "work"), "Work\n");
-  const { id: landingId } = await tenant.call("Landings.create", { path, body: {} });
+  const { to: tree } = await tenant.call("SessionChanges.list", { path });
+  const { id: landingId } = await tenant.call("Landings.create", { path, body: { tree } });
   await expect.poll(async () => (await tenant.call("Sessions.read", { path })).landing.state, PATIENT).toBe("waiting");
   await whenDone(tenant, "landing.announce");
   return { path: { ...path, landingId } };
