@@ -25,11 +25,13 @@ async function prepared(role = "member") {
       sandboxPolicy: { isolationOf: (agentType: string) => (agentType === "boxed" ? {} : undefined) },
     },
   };
-  const operations = new ReviewsOperations(stub(parts), new Reviews(stub(parts)));
+  const reviews = new Reviews(stub(parts));
+  const operations = new ReviewsOperations(stub(parts), reviews);
   return {
     session,
     create: (body: object, membership: Member = memberWithout()) =>
       operations.create(stub({ body: { agentType: "echo", ...body } }), stub({ membership, session })),
+    admit: (membership: Member) => reviews.admitReviewer(stub({ membership, session }), "echo", undefined),
     send: () => operations.send(stub({ body: { numbers: [1] } }), stub({ membership: memberWithout(), session })),
   };
 }
@@ -39,6 +41,10 @@ test("a review needs session:create, and an approver to allow all requests", asy
   await expectNeeds(["session:create"], (member) => create({}, member));
   expect(await outcomeOf(() => create({ permissions: "allow" }))).toMatch(/^FORBIDDEN: .*only these can approve requests/);
   expect(await outcomeOf(() => owner.create({ permissions: "allow" }))).toBe("passed");
+});
+
+test("choosing the reviewer of a landing needs session:create", async () => {
+  expect(await outcomeOf(async () => (await prepared()).admit(memberWithout("session:create")))).toMatch(/^FORBIDDEN.*session:create/);
 });
 
 test.each([{ source: { pullRequest: 7 } }, { metadata: { automation: {} } }])("the reviewer of %j needs a sandbox", async (fields) => {
