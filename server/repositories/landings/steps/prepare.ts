@@ -22,6 +22,8 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   if (ended !== null) return ended;
   await step.call();
   const { work: present } = await workspace.read();
+  // Another commit may be the merge with a fork, from an interrupted attempt.
+  if (present.head === work.head) expectUnchanged(landing, present);
   const base = await workspace.fetchBase();
   const store = await workspace.store();
   await expectSameHistory(step, base.commit);
@@ -37,7 +39,6 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   const isInBase = resolved === candidate.baseTree && work.head === approval.head;
   const fixed = resolved === null || isInBase ? null : await commitFromForkPoint(step, candidate, plain, resolved);
   if (fixed !== null) return fixed;
-  // Not earlier, because an interrupted attempt may have made that commit.
   expectUnchanged(landing, present);
   if (isInBase) return nothingLeft(step, base.name);
   const paths = [...new Set([...conflicts, ...(await store.changedPaths(candidate.baseTree, tree, signal))])].slice(0, MAX_PATHS);
