@@ -27,6 +27,7 @@ test("a held repair is rejected, undone by a stop, restored, and lands only afte
   await page.locator(".changes").getByText("fee() { price; }").waitFor();
   await page.setViewportSize({ width: 375, height: 600 });
   await button("Land").click();
+  await page.getByLabel("Commit message").fill("Add invoices");
   await dialog.getByRole("button", { name: "Land", exact: true }).click();
   const isInSight = (element: Element) => {
     const { left, top } = element.getBoundingClientRect();

@@ -14,6 +14,7 @@ test("a reviewer is chosen in the dialog, is asked again after it has failed, an
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   reviewWith("echo Fine");
   await button("Land").click();
+  await page.getByLabel("Commit message").fill("Add invoices");
   await page.getByLabel("New code in a repair is read by").selectOption("reviewer");
   await page.getByRole("dialog").getByRole("button", { name: "Land", exact: true }).click();
   await page.locator(".landing-bar").getByText("The review has failed").waitFor();
