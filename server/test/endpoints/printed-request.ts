@@ -9,7 +9,7 @@ type Fields = Readonly<Record<string, unknown>>;
 export const PRINTED = publishedExamples(GATEWAY).full;
 
 /** Fields that name a resource or hold its secret, and that a reader therefore replaces. */
-const REFERENCE = /Id$|^(?:ids?|agentType|commit|tree|from|to|path|iteration|location|issuer|iss|code|state|token|clientSecret)$/;
+const REFERENCE = /Id$|^(?:ids?|agentType|reviewer|commit|tree|from|to|path|iteration|location|issuer|iss|code|state|token|clientSecret)$/;
 /** Values of such fields that every gateway knows. */
 const BUILT_IN: readonly unknown[] = ["echo", "coding-agent", "base"];
 
