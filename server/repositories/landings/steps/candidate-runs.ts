@@ -57,8 +57,8 @@ export class CandidateRuns {
    * @throws Hold with the cause if a run gives no result
    */
   async test(summary: string, code: string, tests = code): Promise<TestOutcome> {
-    const known = await this.known(code, tests);
-    let result = known === undefined || known.run.status === "error" ? await this.#conclude(code, tests, undefined) : known;
+    const known = await this.#knownResult(code, tests);
+    let result = known ?? (await this.#conclude(code, tests, undefined));
     if (result.failures === 1) result = await this.#conclude(code, tests, result);
     const [{ run, flaky }, isRemembered] = [result, result === known];
     if (run.status !== "passed") return { run, failure: await this.#note("failed", summary, run), isRemembered };
@@ -69,8 +69,7 @@ export class CandidateRuns {
 
   /** Returns a run that has passed, failed or timed out. @throws Hold with the cause if there is none */
   async once(tree: string): Promise<TestRunResult> {
-    const known = await this.known(tree);
-    return (known === undefined || known.run.status === "error" ? await this.#conclude(tree, tree, undefined) : known).run;
+    return ((await this.#knownResult(tree, tree)) ?? (await this.#conclude(tree, tree, undefined))).run;
   }
 
   /** Earlier failures of the work do not count after a person has asked again. Those of the base are repeated on their own schedule. */
@@ -93,6 +92,12 @@ export class CandidateRuns {
     const result = run.status === "passed" ? { run, failures: 0, flaky: before?.run } : { run, failures: (before?.failures ?? 0) + 1 };
     if (code === tests) await this.#memory.save(code, result, parts.now() - startedAt);
     return result;
+  }
+
+  /** A remembered run without a result only serves to halve a batch. */
+  async #knownResult(code: string, tests: string): Promise<TreeResult | undefined> {
+    const known = await this.known(code, tests);
+    return known?.run.status === "error" ? undefined : known;
   }
 
   /** A run without a result gets a second attempt. */
