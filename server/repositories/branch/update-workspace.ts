@@ -6,7 +6,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { freeBytes, SPARE_BYTES } from "../../core/util/full-disk.ts";
 import { noRepository } from "../../sessions/changes/diffs.ts";
-import type { TreeChange } from "../../sessions/changes/tree-diff.ts";
+import { objectsAfter, type TreeChange } from "../../sessions/changes/tree-diff.ts";
 import { absentPaths, type Checkpoint } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { NO_HOOKS } from "../../sessions/git/git.ts";
@@ -76,10 +76,7 @@ export class UpdateWorkspace {
   async expectRoom({ git }: CheckpointStore, changes: readonly TreeChange[]): Promise<void> {
     const free = await freeBytes(this.#path);
     if (free > LIMITS.cloneBytes) return;
-    const written = await objectHeaders(
-      git,
-      changes.flatMap(({ after }) => after?.id ?? []),
-    );
+    const written = await objectHeaders(git, objectsAfter(changes));
     if (free >= written.reduce((sum, { size }) => sum + size, SPARE_BYTES)) return;
     throw new GatewayError("INVALID_STATE", "No space left on device for the files of the update, so it has changed nothing.");
   }

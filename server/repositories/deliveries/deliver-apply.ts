@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { changedPaths, SUBMODULE, type TreeChange, type TreeFile } from "../../sessions/changes/tree-diff.ts";
+import { changedPaths, objectsAfter, SUBMODULE, type TreeChange, type TreeFile } from "../../sessions/changes/tree-diff.ts";
 import { gitTooOld, mergeTree, overlayTree, setIndexEntries, withChanges } from "../../sessions/changes/trees.ts";
 import { EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
 import { type Git, joinRecords } from "../../sessions/git/git.ts";
@@ -58,7 +58,7 @@ export async function deliverApply(staging: Staging, states: SessionStates): Pro
   }
   if (changes.length === 0) return false;
   await expectNoNewFilters(staging, changes);
-  const blobs = changes.flatMap(({ after }) => after?.id ?? []);
+  const blobs = objectsAfter(changes);
   await copyLfsContent(staging, blobs, true);
   const result = await overlayTree(bare, join(scratch, "result"), current, changes);
   // Before it writes, git checks that no file has changed since it was read.

@@ -10,7 +10,7 @@ import { TaskPool } from "../../core/threads/task-pool.ts";
 import { PrivatePaths } from "../../files/workspace/versions/private-paths.ts";
 import { removeFile } from "../../files/workspace/versions/staged-restore.ts";
 import { restorePermissions } from "../../files/workspace/versions/write-version.ts";
-import { changedPaths, type TreeChange } from "../../sessions/changes/tree-diff.ts";
+import { changedPaths, objectsAfter, type TreeChange } from "../../sessions/changes/tree-diff.ts";
 import { setIndexEntries } from "../../sessions/changes/trees.ts";
 import type { Checkpoint } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
@@ -132,7 +132,7 @@ export class RunWorkspace {
     if (saved === null || saved.command !== (setupCommand || null) || rulesOf(session) !== this.#rules) return null;
     const changes = await changedPaths(git, this.#checkpoint.tree, tree);
     if (changes.some((change) => affectsCheckout(change) || saved.dependsOn(change))) return null;
-    return (await pointersAmong(git, blobsOf(changes))).size === 0 ? changes : null;
+    return (await pointersAmong(git, objectsAfter(changes))).size === 0 ? changes : null;
   }
 
   /** Returns to the state after the set-up, and applies the result of `changesFor`. */
@@ -237,8 +237,4 @@ export class RunWorkspace {
 /** Returns the properties that decide whether and in which sandbox a command runs. */
 function rulesOf({ id, agentType, restrictions, source }: SessionRecord): string {
   return JSON.stringify([id, agentType, restrictions, source?.forkCommit]);
-}
-
-function blobsOf(changes: readonly TreeChange[]): string[] {
-  return changes.flatMap(({ after }) => after?.id ?? []);
 }

@@ -173,3 +173,8 @@ async function listFiles(git: Git, from: string, to: string): Promise<{ file: Ch
   });
   return files.sort((one, other) => (one.file.path < other.file.path ? -1 : 1));
 }
+
+/** Returns the objects that the changed paths have afterwards. Pure. */
+export function objectsAfter(changes: readonly TreeChange[]): string[] {
+  return changes.flatMap(({ after }) => after?.id ?? []);
+}

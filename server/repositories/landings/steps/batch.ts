@@ -1,7 +1,7 @@
 /* Chooses the landings that are tested together. The one that has the lane leads them, and merges their work in its own store. */
 import { resolve } from "node:path";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
-import { changedPaths } from "../../../sessions/changes/tree-diff.ts";
+import { changedPaths, objectsAfter } from "../../../sessions/changes/tree-diff.ts";
 import { mergeTree } from "../../../sessions/changes/trees.ts";
 import { CheckpointStore, ONLY_CHECKPOINTS } from "../../../sessions/git/checkpoint-store.ts";
 import { copyObjects } from "../../../sessions/git/copy-objects.ts";
@@ -100,7 +100,7 @@ export async function offerOf({ workspace }: Step, event: LandingEvent | null): 
   const { candidate, conflicts, paths } = event;
   const { git } = await workspace.store();
   const changes = await changedPaths(git, candidate.baseTree, candidate.tree);
-  const blobs = changes.flatMap(({ after }) => after?.id ?? []);
+  const blobs = objectsAfter(changes);
   // Only its own session has the content of submodules and of Git LFS.
   const isPlain = conflicts.length === 0 && !changes.some(affectsCheckout) && (await pointersAmong(git, blobs)).size === 0;
   const conditions = isPlain && candidate.unread === undefined ? candidate.conditions : undefined;
