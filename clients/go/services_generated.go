@@ -1564,7 +1564,9 @@ type LandingsService struct{ client *Client }
 // differ from `tree`. Fails with `INVALID_STATE` if the session has an open landing, no changes or no way to land, or if the way needs
 // a test command that the repository lacks.
 //
-// Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
+// With `task`, it approves the work in advance. The landing waits for `after`, runs the task, and lets a reviewer read all changes.
+//
+// Guidance during a task or a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
 // not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
 //
 // Landings that wait for the same folder or server are tested together. Each has its own commit in the base, which moves only to a tested one.
@@ -1601,6 +1603,8 @@ func (s *LandingsService) Read(ctx context.Context, sessionID string, landingID 
 // Approve continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
 // Its `blocking` findings are dismissed. It requires the same permissions as a new landing.
 //
+// With `isTaskDue`, it approves no files. The agent starts or continues its task, without the sessions of `after` that have held it.
+//
 // Fails with `INVALID_STATE` unless the landing is held, or if conflicts are resolved only in part.
 //
 // `POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve`. Requires `session:write` and `session:read`.
@@ -1611,7 +1615,9 @@ func (s *LandingsService) Approve(ctx context.Context, sessionID string, landing
 // Reject rejects the repair of a held landing. The session returns to the work that was approved or pushed last, and the agent tries again with
 // the comment. The limits of rounds and cost begin again. It requires the same permissions as a new landing.
 //
-// Fails with `INVALID_STATE` unless the landing is held after a repair, or if that repair was pushed or a person has edited the files.
+// With `isApprovedInAdvance`, nothing is undone. The agent gets the comment, and continues from the present files.
+//
+// Fails with `INVALID_STATE` unless the landing is held after a task or a repair, or if that repair was pushed or a person has edited the files.
 //
 // `POST /api/v1/sessions/{sessionId}/landings/{landingId}/reject`. Requires `session:write` and `session:read`.
 func (s *LandingsService) Reject(ctx context.Context, sessionID string, landingID string, body LandingRejection, options ...CallOption) (*Landing, error) {
@@ -1631,7 +1637,7 @@ func (s *LandingsService) Review(ctx context.Context, sessionID string, landingI
 // Retry lets a waiting landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
 // although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
 //
-// Fails with `INVALID_STATE` unless the landing is waiting, or if the repository has no test command that it needs.
+// Fails with `INVALID_STATE` unless the landing is waiting with `retryAt`, or if the repository has no test command that it needs.
 //
 // `POST /api/v1/sessions/{sessionId}/landings/{landingId}/retry`. Requires `session:write` and `session:read`.
 func (s *LandingsService) Retry(ctx context.Context, sessionID string, landingID string, options ...CallOption) (*Landing, error) {
@@ -1641,7 +1647,7 @@ func (s *LandingsService) Retry(ctx context.Context, sessionID string, landingID
 // Stop stops a landing. Ends its tests, its repair and the review of that. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
 // until the gateway knows the result, and then becomes `landed` or `stopped`.
 //
-// If it is held with an unread repair, the session returns to the work that was approved or pushed last; see `discardId`. The repair
+// If it is held with an unread repair of files that a person has approved, the session returns to the work that was approved or pushed last; see `discardId`. The repair
 // stays if it was pushed or a person has edited the files, and `message` then has the reason.
 //
 // `POST /api/v1/sessions/{sessionId}/landings/{landingId}/stop`. Requires `session:write` and `session:read`.

@@ -408,7 +408,8 @@ const (
 // LandingState: State of a landing. The last three are final.
 //
 //   - `queued`: it waits for other landings of the same repository and base.
-//   - `waiting`: something other than the work prevents it, such as a base whose tests fail. It continues by itself.
+//   - `waiting`: something other than the work prevents it, such as an earlier task or a base whose tests fail. It continues by itself.
+//   - `working`: the session's agent does its task.
 //   - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result, alone or together with other landings.
 //   - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
 //   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
@@ -424,6 +425,7 @@ type LandingState = string
 const (
 	LandingStateQueued    = "queued"
 	LandingStateWaiting   = "waiting"
+	LandingStateWorking   = "working"
 	LandingStateTesting   = "testing"
 	LandingStateReviewing = "reviewing"
 	LandingStateRepairing = "repairing"
@@ -437,10 +439,12 @@ const (
 
 // HoldReason: Reason why a landing is held or waiting.
 //
-//   - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also the reason if its reviewer has failed, or has given no valid answer.
+//   - `other_tasks`: it waits for a session of `after`, or because three tasks of its job are working. It is held while such a session is deleted, is archived without having landed, or has a stopped landing.
+//   - `task_failed`: the turn of its task has failed or changed nothing.
+//   - `unread`: a task or a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also the reason if its reviewer has failed, or has given no valid answer.
 //   - `findings`: a review has findings that the agent cannot be asked to repair. `findings` of the landing lists them.
 //   - `tests_changed`: new code cannot go to the reviewer, because it has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
-//   - `protected_files`: a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
+//   - `protected_files`: a task or a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
 //   - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
 //   - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
 //   - `base_fails`: the base fails without the work. The landing waits.
@@ -449,15 +453,17 @@ const (
 //   - `disk_full`: the gateway's disk is full. The landing waits, unless that happened during a repair.
 //   - `setup_failed`: the set-up command has failed twice. The landing waits if a server is unreachable, or if the base has the same failure.
 //   - `not_run`: the test command could not start, lacks a program, or was killed. The landing waits if the base has the same failure.
-//   - `no_tests`: after a repair, the test command succeeds without running a test, although it ran some before.
+//   - `no_tests`: after a task or a repair, the test command succeeds without running a test, although it ran some before.
 //   - `flaky`: a test that the work adds has failed, and then passed. Approving the same files accepts that.
-//   - `limit`: the rounds or credits are used up.
+//   - `limit`: the rounds, credits or minutes are used up.
 //   - `checks`: checks are missing or cancelled for 10 minutes, or make no progress for 6 hours.
 //   - `blocked`: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server is unreachable for 6 hours, or if a required review is missing for 7 days.
 type HoldReason = string
 
 // Known values of [HoldReason].
 const (
+	HoldReasonOtherTasks     = "other_tasks"
+	HoldReasonTaskFailed     = "task_failed"
 	HoldReasonUnread         = "unread"
 	HoldReasonTestsChanged   = "tests_changed"
 	HoldReasonProtectedFiles = "protected_files"
@@ -2154,7 +2160,8 @@ type LandingStatus struct {
 	// State of a landing. The last three are final.
 	//
 	//   - `queued`: it waits for other landings of the same repository and base.
-	//   - `waiting`: something other than the work prevents it, such as a base whose tests fail. It continues by itself.
+	//   - `waiting`: something other than the work prevents it, such as an earlier task or a base whose tests fail. It continues by itself.
+	//   - `working`: the session's agent does its task.
 	//   - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result, alone or together with other landings.
 	//   - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
 	//   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
@@ -7307,13 +7314,33 @@ type NewLanding struct {
 	// fails with `CONFLICT` and a detail for `/body/confirmUnread`: `must be TO to approve the changes since FROM`. A diff or patch of the
 	// session between these two trees shows the unread changes.
 	ConfirmUnread *string `json:"confirmUnread,omitzero"`
+	// Prompt for work that is approved in advance. The agent gets it on the newest commit of the base. All changes of the session then count
+	// as new code that no person has read. It excludes `tree` and `confirmUnread`.
+	Task *string `json:"task,omitzero"`
+	// Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Each has to be older than this
+	// session, which rules out cycles.
+	After []string `json:"after,omitzero"`
+	// Groups it with the other landings of a plan. Three tasks of one job work at a time.
+	Job *string `json:"job,omitzero"`
 	// One of `landingWays` of the session's ways to deliver; by default the first.
 	Way *LandingWay `json:"way,omitzero"`
 	// Maximum number of the agent's turns, for conflicts, failures and comments together. Default: `3`.
 	MaxRounds *int64 `json:"maxRounds,omitzero"`
-	// Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price.
+	// Credits that its task, its repairs and their reviews may cost together. Fails with `INVALID_MESSAGE` if an agent has no price.
 	MaxCost *string `json:"maxCost,omitzero"`
-	// Answer to those requests for permission that the session's mode and rules leave open during a repair.
+	// Minutes for which the agent may work in each turn, without waits for a person or a usage limit. By default 120 for work that is approved
+	// in advance, and otherwise unlimited.
+	MaxMinutes *int64 `json:"maxMinutes,omitzero"`
+	// Agent that reads the code that no person has read, which then lands if it finds nothing. By default that of the repository's
+	// `autoReview`. Without either, the session's own agent reads work that is approved in advance, in a new session. The new code of any
+	// other repair then holds the landing.
+	Reviewer *string `json:"reviewer,omitzero"`
+	// Only for work that is approved in advance: if true, no reviewer reads it, and it lands with `isUnread`. All other checks apply.
+	SkipReview *bool `json:"skipReview,omitzero"`
+	// Only for work that is approved in advance: existing tests and their settings that it may change or delete. All others have to pass on
+	// the new code as they were. It never permits a change of hooks or CI files.
+	ChangesTests []string `json:"changesTests,omitzero"`
+	// Answer to those requests for permission that the session's mode and rules leave open during a task or a repair.
 	//
 	//   - `routine`: allows edits of ordinary files in the working tree, the commands of git that only read, and the repository's accepted commands, matched exactly. Anything else waits for a person, including edits of `.git`, hooks, agents' settings, and symlinks that lead out. It acts like `ask` if the landing's approver may not approve requests, or if an agent without a sandbox gets comments of a pull request.
 	//   - `ask`: waits for a person.
@@ -7334,9 +7361,6 @@ type NewLanding struct {
 	//
 	// If the token may not read the access of a commenter, the landing is held once.
 	Bots []string `json:"bots,omitzero"`
-	// Agent that reads the new code of repairs, which then lands if it finds nothing. Its cost counts towards `maxCost`. By default that of the
-	// repository's `autoReview`. Without either, new code holds the landing.
-	Reviewer *string `json:"reviewer,omitzero"`
 	// Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository.
 	CommitMessage *string `json:"commitMessage,omitzero"`
 	// Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit.
@@ -7356,7 +7380,8 @@ type Landing struct {
 	// State of a landing. The last three are final.
 	//
 	//   - `queued`: it waits for other landings of the same repository and base.
-	//   - `waiting`: something other than the work prevents it, such as a base whose tests fail. It continues by itself.
+	//   - `waiting`: something other than the work prevents it, such as an earlier task or a base whose tests fail. It continues by itself.
+	//   - `working`: the session's agent does its task.
 	//   - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result, alone or together with other landings.
 	//   - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
 	//   - `repairing`: the session's agent resolves conflicts, or works on failures and comments.
@@ -7379,8 +7404,26 @@ type Landing struct {
 	SessionID string `json:"sessionId"`
 	// ID of a registered repository, assigned by the gateway.
 	RepositoryID string `json:"repositoryId"`
-	// First line of the message of its commits.
+	// First line of the message of its commits. Until its task is done, that is by default the name of the session.
 	Subject string `json:"subject"`
+	// Prompt of its task. Lists of landings omit it.
+	Task *string `json:"task,omitzero"`
+	// Name that groups the landings of one plan: one line, without spaces at its ends.
+	Job *string `json:"job,omitzero"`
+	// Sessions whose work has to land first.
+	After []string `json:"after,omitzero"`
+	// Present with the reason `other_tasks`: the session that `message` names as the cause. It can be a predecessor of one in `after`.
+	WaitsFor *string `json:"waitsFor,omitzero"`
+	// Tests and their settings that the work may change.
+	ChangesTests []string `json:"changesTests,omitzero"`
+	// True while the agent has not completed its task. Approving the held landing then approves no files, and lets the agent work.
+	IsTaskDue *bool `json:"isTaskDue,omitzero"`
+	// True if the work is approved in advance, and no person has approved its files since.
+	IsApprovedInAdvance *bool `json:"isApprovedInAdvance,omitzero"`
+	// True if it goes without a reviewer, so that neither a person nor an agent reads its code.
+	IsUnread *bool `json:"isUnread,omitzero"`
+	// Present once the tests that work approved in advance adds or changes have run without its other changes.
+	NewTests *LandingNewTests `json:"newTests,omitzero"`
 	// Way in which a landing reaches its base.
 	//
 	//   - `folder`: the gateway merges into the branch of the repository's folder.
@@ -7395,25 +7438,25 @@ type Landing struct {
 	Commit *string `json:"commit,omitzero"`
 	// Present if it has landed with repairs since the last approval: the trees without and with them, for a diff or patch of the session.
 	Repaired *LandingRepaired `json:"repaired,omitzero"`
-	// Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that.
+	// Present while its task or its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that.
 	Unread *LandingUnread `json:"unread,omitzero"`
 	// The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none.
 	Findings []LandingFinding `json:"findings,omitzero"`
 	// The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair.
 	DiscardID *string `json:"discardId,omitzero"`
-	// Agent that reads the new code of its repairs. Absent if a person has to.
+	// Agent that reads the new code of its task and its repairs. Absent if a person has to, or with `isUnread`.
 	Reviewer *string `json:"reviewer,omitzero"`
 	// True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none.
 	LacksFixCommand *bool `json:"lacksFixCommand,omitzero"`
 	// Present in reads and lists while it is queued, or has its turn to be tested and merged.
 	Queue *LandingQueue `json:"queue,omitzero"`
-	// Present while it is waiting: the time at which the gateway tries again, unless the cause ends earlier.
+	// Present while it is waiting, except for other tasks: the time at which the gateway tries again, unless the cause ends earlier.
 	RetryAt *time.Time `json:"retryAt,omitzero"`
 	// Page of its pull request.
 	PullRequestURL *string `json:"pullRequestUrl,omitzero"`
 	// Number of all its repairs.
 	Repairs int64 `json:"repairs"`
-	// Tokens and cost of all its repairs, and of their reviews. Absent if the agents have reported none.
+	// Tokens and cost of its task, its repairs and their reviews. Absent if the agents have reported none.
 	Usage *TurnUsage `json:"usage,omitzero"`
 	// Its last 100 steps, oldest first.
 	Steps []LandingStep `json:"steps" zero:"[]"`
@@ -7425,6 +7468,14 @@ type Landing struct {
 	UpdatedAt time.Time `json:"updatedAt"`
 }
 
+// LandingNewTests: Present once the tests that work approved in advance adds or changes have run without its other changes.
+type LandingNewTests struct {
+	// False if they pass there, and so do not show that the change works.
+	FailWithoutChange bool `json:"failWithoutChange"`
+	// Number of the tests that fail there. Absent unless the runner names them.
+	Failures *int64 `json:"failures,omitzero"`
+}
+
 // LandingRepaired: Present if it has landed with repairs since the last approval: the trees without and with them, for a diff or patch of the session.
 type LandingRepaired struct {
 	// The approved work, merged with the base. It has markers where they conflict.
@@ -7433,7 +7484,7 @@ type LandingRepaired struct {
 	To string `json:"to"`
 }
 
-// LandingUnread: Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that.
+// LandingUnread: Present while its task or its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that.
 type LandingUnread struct {
 	// The work without the new code, merged with the base. It has markers where the two sides do not explain a resolution.
 	From string `json:"from"`
@@ -7482,7 +7533,7 @@ type LandingQueue struct {
 type LandingStep struct {
 	// Time of the step.
 	At time.Time `json:"at"`
-	// Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command or of a merge with a fork. Values: `approved`, `rejected`, `passed`, `failed`, `flaky`, `fixed`, `repair`, `review`, `pushed`, `rerun`, `waiting`, `held`, `ended`.
+	// Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command or of a merge with a fork. Values: `approved`, `task`, `rejected`, `passed`, `failed`, `flaky`, `fixed`, `repair`, `review`, `pushed`, `rerun`, `waiting`, `held`, `ended`.
 	Kind string `json:"kind"`
 	// Description for people.
 	Text string `json:"text"`
@@ -7498,6 +7549,8 @@ type LandingsListParams struct {
 	Cursor *string `query:"cursor"`
 	// Lists only the landings of this session.
 	SessionID *string `query:"sessionId"`
+	// Lists only the landings of this job.
+	Job *string `query:"job"`
 	// If true, lists only landings that have not ended, including held ones. Default: `false`.
 	Open *bool `query:"open"`
 }
@@ -11253,8 +11306,20 @@ type AutomationLanding struct {
 	Way LandingWay `json:"way"`
 	// Maximum number of the agent's turns, for conflicts, failures and comments together. Default: `3`.
 	MaxRounds *int64 `json:"maxRounds,omitzero"`
-	// Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price.
+	// Credits that its task, its repairs and their reviews may cost together. Fails with `INVALID_MESSAGE` if an agent has no price.
 	MaxCost *string `json:"maxCost,omitzero"`
+	// Minutes for which the agent may work in each turn, without waits for a person or a usage limit. By default 120 for work that is approved
+	// in advance, and otherwise unlimited.
+	MaxMinutes *int64 `json:"maxMinutes,omitzero"`
+	// Agent that reads the code that no person has read, which then lands if it finds nothing. By default that of the repository's
+	// `autoReview`. Without either, the session's own agent reads work that is approved in advance, in a new session. The new code of any
+	// other repair then holds the landing.
+	Reviewer *string `json:"reviewer,omitzero"`
+	// Only for work that is approved in advance: if true, no reviewer reads it, and it lands with `isUnread`. All other checks apply.
+	SkipReview *bool `json:"skipReview,omitzero"`
+	// Only for work that is approved in advance: existing tests and their settings that it may change or delete. All others have to pass on
+	// the new code as they were. It never permits a change of hooks or CI files.
+	ChangesTests []string `json:"changesTests,omitzero"`
 	// Only for a pull request: if true, it stays open once its checks have passed.
 	//
 	// Such a landing does not need `credential:manage`.

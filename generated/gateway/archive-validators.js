@@ -93,11 +93,11 @@ const pattern_f950d5ebe423 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$");
 
 const pattern_ff2eb8677a2e = new RegExp("^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$");
 
+const schema_00a9c0e11e14 = {"type":"string","enum":["other_tasks","task_failed","unread","tests_changed","protected_files","findings","repair_failed","changed","base_fails","timed_out","base_moves","disk_full","setup_failed","not_run","no_tests","flaky","limit","checks","blocked"]};
+
 const schema_01f72e10fb4c = {"type":"object","properties":{"type":{"type":"string","const":"file_saved"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"mode":{"$ref":"spec://protocol/#/$defs/FileMode"},"change":{"type":"string","enum":["created","modified"]},"baseline":{"$ref":"spec://protocol/#/$defs/FileBaseline"},"userId":{"$ref":"spec://protocol/#/$defs/UserId"}},"required":["type","sessionId","seq","ts","path","iteration","size","hash","change","userId"]};
 
 const schema_0345012993e9 = {"type":"string","enum":["own","new"]};
-
-const schema_05a2279957e9 = {"type":"string","enum":["unread","tests_changed","protected_files","findings","repair_failed","changed","base_fails","timed_out","base_moves","disk_full","setup_failed","not_run","no_tests","flaky","limit","checks","blocked"]};
 
 const schema_07c92cbaafdd = {"type":"string","enum":["session:create","session:read","session:write","session:delete","session:delete_own","session:archive","session:steer","session:manage","host:grant","member:read","member:write","member:delete","billing:read","billing:read_own","billing:write","tenant:admin","project:read","project:write","project:manage","automation:read","automation:write","automation:manage","skill:read","skill:write","skill:manage","file:read","file:write","file:manage","room:read","room:write","room:create","room:manage","credential:read","credential:manage","integration:manage","config:read","config:write","config:manage","audit:read"]};
 
@@ -106,6 +106,8 @@ const schema_08f6aa4f1d9d = {"type":"string","enum":["active","paused"]};
 const schema_0f50b12d824e = {"type":"object","properties":{"type":{"type":"string","const":"subagent.text"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"parentToolCallId":{"$ref":"spec://protocol/#/$defs/ToolCallId"},"kind":{"type":"string","enum":["message","thought"]},"text":{"type":"string"}},"required":["type","sessionId","seq","ts","turnId","parentToolCallId","kind","text"]};
 
 const schema_187f84f70265 = {"type":"object","properties":{"type":{"type":"string","const":"checkpoint.created"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"moment":{"type":"string","enum":["before_turn","after_turn","other"]},"checkpoint":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"anyOf":[{"$ref":"spec://protocol/#/$defs/GitObjectId"},{"type":"null"}]},"branch":{"type":"string"},"skipped":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/SkippedPath"}},"changedPaths":{"type":"array","items":{"type":"string"}}},"required":["type","sessionId","seq","ts","moment","checkpoint","tree","head"]};
+
+const schema_1b42d76b5456 = {"type":"string","enum":["queued","waiting","working","testing","reviewing","repairing","checking","merging","held","landed","ready","stopped"]};
 
 const schema_21b5d77dd9db = {"type":"object","required":["type"],"properties":{"type":{"enum":["text","diff","terminal"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/TextBlock"},{"$ref":"spec://protocol/#/$defs/DiffBlock"},{"$ref":"spec://protocol/#/$defs/TerminalBlock"}]};
 
@@ -178,8 +180,6 @@ const schema_b9c66a000f75 = {"type":"string","enum":["reviewing","waiting","test
 const schema_c4ffc34e39a6 = {"type":"object","properties":{"number":{"type":"integer","minimum":1},"url":{"type":"string"},"title":{"type":"string"},"state":{"type":"string","enum":["open","closed","merged"]},"draft":{"type":"boolean"},"head":{"type":"string"},"base":{"type":"string"},"commit":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"checks":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/PullRequestCheck"}},"checksProblem":{"type":"string"},"canDeleteBranch":{"type":"boolean"},"pushRemote":{"type":"string"},"feedback":{"$ref":"spec://protocol/#/$defs/FeedbackSummary"},"merge":{"$ref":"spec://protocol/#/$defs/MergeStatus"}},"required":["number","url","title","state","draft","head","base","commit","checks"]};
 
 const schema_cc41be6417b8 = {"type":"string","enum":["inactive","activating","ready","running","waiting","deactivating","error"]};
-
-const schema_cfe5fd2bf17a = {"type":"string","enum":["queued","waiting","testing","reviewing","repairing","checking","merging","held","landed","ready","stopped"]};
 
 const schema_d5d5b60b8c91 = {"type":"object","properties":{"owner":{"$ref":"spec://protocol/#/$defs/RepositoryOwner"},"name":{"$ref":"spec://protocol/#/$defs/RepositoryName"},"ref":{"$ref":"spec://protocol/#/$defs/GitReference"},"state":{"type":"string","enum":["cloning","ready","failed"]}},"required":["owner","name","ref","state"]};
 
@@ -5132,56 +5132,181 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.maxMinutes !== undefined){
+let data3 = data.maxMinutes;
 const _errs9 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxMinutes",schemaPath:"#/properties/maxMinutes/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs9){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 > 1440 || isNaN(data3)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxMinutes",schemaPath:"#/properties/maxMinutes/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1440},message:"must be <= 1440"}];
+return false;
+}
+else {
+if(data3 < 1 || isNaN(data3)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxMinutes",schemaPath:"#/properties/maxMinutes/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.reviewer !== undefined){
+let data4 = data.reviewer;
+const _errs11 = errors;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(data4.length > 64 && func_0044e423799d(data4) > 64){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data4.length < 1){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data4)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
+return false;
+}
+}
+}
+}
+else {
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.skipReview !== undefined){
+const _errs14 = errors;
+if(typeof data.skipReview !== "boolean"){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/skipReview",schemaPath:"#/properties/skipReview/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.changesTests !== undefined){
+let data6 = data.changesTests;
+const _errs16 = errors;
+if(errors === _errs16){
+if(Array.isArray(data6)){
+if(data6.length > 100){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/changesTests",schemaPath:"#/properties/changesTests/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
+return false;
+}
+else {
+var valid4 = true;
+const len0 = data6.length;
+for(let i0=0; i0<len0; i0++){
+let data7 = data6[i0];
+const _errs18 = errors;
+const _errs19 = errors;
+if(errors === _errs19){
+if(typeof data7 === "string"){
+if(data7.length > 500 && func_0044e423799d(data7) > 500){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/changesTests/" + i0,schemaPath:"spec://protocol/#/$defs/ChangeableTests/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+return false;
+}
+else {
+if(data7.length < 1){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/changesTests/" + i0,schemaPath:"spec://protocol/#/$defs/ChangeableTests/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/changesTests/" + i0,schemaPath:"spec://protocol/#/$defs/ChangeableTests/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid4 = _errs18 === errors;
+if(!valid4){
+break;
+}
+}
+}
+}
+else {
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/changesTests",schemaPath:"#/properties/changesTests/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs21 = errors;
 if(typeof data.stopBeforeMerge !== "boolean"){
 validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/stopBeforeMerge",schemaPath:"#/properties/stopBeforeMerge/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs21 === errors;
 if(valid0){
-const _errs11 = errors;
+const _errs23 = errors;
 if(typeof data.allowNoChecks !== "boolean"){
 validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/allowNoChecks",schemaPath:"#/properties/allowNoChecks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs11 === errors;
+var valid0 = _errs23 === errors;
 if(valid0){
 if(data.bots !== undefined){
-let data5 = data.bots;
-const _errs13 = errors;
-if(errors === _errs13){
-if(Array.isArray(data5)){
-if(data5.length > 20){
+let data10 = data.bots;
+const _errs25 = errors;
+if(errors === _errs25){
+if(Array.isArray(data10)){
+if(data10.length > 20){
 validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots",schemaPath:"#/properties/bots/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
-var valid3 = true;
-const len0 = data5.length;
-for(let i0=0; i0<len0; i0++){
-let data6 = data5[i0];
-const _errs15 = errors;
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data6 === "string"){
-if(data6.length > 255 && func_0044e423799d(data6) > 255){
-validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+var valid6 = true;
+const len1 = data10.length;
+for(let i1=0; i1<len1; i1++){
+let data11 = data10[i1];
+const _errs27 = errors;
+const _errs28 = errors;
+if(errors === _errs28){
+if(typeof data11 === "string"){
+if(data11.length > 255 && func_0044e423799d(data11) > 255){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i1,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(!pattern_687decad65c9.test(data6)){
-validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^\\s/]+(/[^\\s/]+)?$\""}];
+if(!pattern_687decad65c9.test(data11)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i1,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^\\s/]+(/[^\\s/]+)?$\""}];
 return false;
 }
 }
 }
 else {
-validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i1,schemaPath:"spec://protocol/#/$defs/ReviewerName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
-var valid3 = _errs15 === errors;
-if(!valid3){
+var valid6 = _errs27 === errors;
+if(!valid6){
 break;
 }
 }
@@ -5192,10 +5317,14 @@ validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots",sch
 return false;
 }
 }
-var valid0 = _errs13 === errors;
+var valid0 = _errs25 === errors;
 }
 else {
 var valid0 = true;
+}
+}
+}
+}
 }
 }
 }
@@ -11108,8 +11237,8 @@ if(typeof data1 !== "string"){
 validate_type_LandingStatus.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/LandingState/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((((((((data1 === "queued") || (data1 === "waiting")) || (data1 === "testing")) || (data1 === "reviewing")) || (data1 === "repairing")) || (data1 === "checking")) || (data1 === "merging")) || (data1 === "held")) || (data1 === "landed")) || (data1 === "ready")) || (data1 === "stopped"))){
-validate_type_LandingStatus.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/LandingState/enum",keyword:"enum",params:{allowedValues: schema_cfe5fd2bf17a.enum},message:"must be equal to one of the allowed values"}];
+if(!((((((((((((data1 === "queued") || (data1 === "waiting")) || (data1 === "working")) || (data1 === "testing")) || (data1 === "reviewing")) || (data1 === "repairing")) || (data1 === "checking")) || (data1 === "merging")) || (data1 === "held")) || (data1 === "landed")) || (data1 === "ready")) || (data1 === "stopped"))){
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/state",schemaPath:"spec://protocol/#/$defs/LandingState/enum",keyword:"enum",params:{allowedValues: schema_1b42d76b5456.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs4 === errors;
@@ -11125,8 +11254,8 @@ if(typeof data2 !== "string"){
 validate_type_LandingStatus.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((((((((((((((data2 === "unread") || (data2 === "tests_changed")) || (data2 === "protected_files")) || (data2 === "findings")) || (data2 === "repair_failed")) || (data2 === "changed")) || (data2 === "base_fails")) || (data2 === "timed_out")) || (data2 === "base_moves")) || (data2 === "disk_full")) || (data2 === "setup_failed")) || (data2 === "not_run")) || (data2 === "no_tests")) || (data2 === "flaky")) || (data2 === "limit")) || (data2 === "checks")) || (data2 === "blocked"))){
-validate_type_LandingStatus.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/enum",keyword:"enum",params:{allowedValues: schema_05a2279957e9.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((((((((((data2 === "other_tasks") || (data2 === "task_failed")) || (data2 === "unread")) || (data2 === "tests_changed")) || (data2 === "protected_files")) || (data2 === "findings")) || (data2 === "repair_failed")) || (data2 === "changed")) || (data2 === "base_fails")) || (data2 === "timed_out")) || (data2 === "base_moves")) || (data2 === "disk_full")) || (data2 === "setup_failed")) || (data2 === "not_run")) || (data2 === "no_tests")) || (data2 === "flaky")) || (data2 === "limit")) || (data2 === "checks")) || (data2 === "blocked"))){
+validate_type_LandingStatus.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/enum",keyword:"enum",params:{allowedValues: schema_00a9c0e11e14.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs7 === errors;

@@ -213,6 +213,8 @@ const pattern_de4d23c11cb6 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "");
 
 const pattern_eaf2efaeafc8 = new RegExp("^[a-z][a-z0-9_.]{0,99}$", "");
 
+const pattern_eb703d5bca57 = new RegExp("^\\S(.*\\S)?$", "");
+
 const pattern_ee94b894eeac = new RegExp("^https?://[^\\s/?#@]+([/?][^\\s#]*)?$", "");
 
 const pattern_f350e79ccd63 = new RegExp("^[a-z][a-z0-9_-]*$", "");
@@ -234,6 +236,8 @@ const schema_389c56272dfc = {"type":"object","properties":{"whenBusy":{"type":"s
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
 const schema_4c678271dd69 = {"type":"object","properties":{"permissions":{"type":"string","enum":["reject","allow","ask"]},"questions":{"type":"string","enum":["dismiss","ask"]},"git":{"type":"string","enum":["read","write"]},"hosts":{"$ref":"spec://protocol/#/$defs/PermittedHosts"},"land":{"$ref":"spec://protocol/#/$defs/AutomationLanding"}},"required":[]};
+
+const schema_4cec07cf39b1 = {"type":"object","properties":{"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"confirmUnread":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"task":{"$ref":"spec://protocol/#/$defs/Prompt"},"after":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/SessionId"},"maxItems":20},"job":{"$ref":"spec://protocol/#/$defs/LandingJob"},"way":{"$ref":"spec://protocol/#/$defs/LandingWay"},"maxRounds":{"type":"integer","minimum":0,"maximum":20,"default":3},"maxCost":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"maxMinutes":{"type":"integer","minimum":1,"maximum":1440},"reviewer":{"$ref":"spec://protocol/#/$defs/AgentType"},"skipReview":{"type":"boolean"},"changesTests":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ChangeableTests"},"maxItems":100},"permissions":{"type":"string","enum":["routine","ask","allow","reject"],"default":"routine"},"stopBeforeMerge":{"type":"boolean","default":false},"allowNoChecks":{"type":"boolean","default":false},"bots":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":20},"commitMessage":{"type":"string","minLength":1,"maxLength":65536},"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"$ref":"spec://protocol/#/$defs/GithubText"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
 
 const schema_5156802085c9 = {"type":"string","enum":["never","always","findings"]};
 
@@ -264,8 +268,6 @@ const schema_b287c5f549b7 = {"type":"string","enum":["branch","merge","apply"]};
 const schema_c1090c707069 = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"name":{"$ref":"spec://protocol/#/$defs/SessionName"},"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"},"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"repository":{"anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"source":{"$ref":"spec://protocol/#/$defs/SourceReference"},"branchHint":{"$ref":"spec://protocol/#/$defs/SessionName"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768},"metadata":{"type":"object","additionalProperties":true,"x-max-json-bytes":16384},"instructions":{"$ref":"spec://protocol/#/$defs/SessionInstructions"},"mcpServers":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"mcpServerNames":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerName"},"maxItems":20},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20},"outputSchema":{"type":"object","additionalProperties":true,"x-max-json-bytes":65536},"maxCorrections":{"type":"integer","minimum":0,"maximum":5,"default":2},"permissions":{"type":"string","enum":["reject","allow","ask"],"default":"reject"},"questions":{"type":"string","enum":["dismiss","ask"],"default":"dismiss"},"timeLimitMs":{"type":"integer","minimum":1,"maximum":43200000,"default":3600000}},"required":["text"]};
 
 const schema_ca30926f3506 = {"type":"string","enum":["inbox","email","push","webhook"]};
-
-const schema_d0bc7146ce7a = {"type":"object","properties":{"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"confirmUnread":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"way":{"$ref":"spec://protocol/#/$defs/LandingWay"},"maxRounds":{"type":"integer","minimum":0,"maximum":20,"default":3},"maxCost":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"permissions":{"type":"string","enum":["routine","ask","allow","reject"],"default":"routine"},"stopBeforeMerge":{"type":"boolean","default":false},"allowNoChecks":{"type":"boolean","default":false},"bots":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":20},"reviewer":{"$ref":"spec://protocol/#/$defs/AgentType"},"commitMessage":{"type":"string","minLength":1,"maxLength":65536},"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"$ref":"spec://protocol/#/$defs/GithubText"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
 
 const schema_d59bf77bb137 = {"type":"object","properties":{"interruptId":{"$ref":"spec://protocol/#/$defs/RequestId"},"status":{"type":"string","enum":["resolved","cancelled"]},"payload":{"anyOf":[{"type":"object","additionalProperties":true},{"type":"null"}]}},"required":["interruptId","status"]};
 
@@ -1881,56 +1883,181 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.maxMinutes !== undefined){
+let data3 = data.maxMinutes;
 const _errs9 = errors;
+if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxMinutes",schemaPath:"#/properties/maxMinutes/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+if(errors === _errs9){
+if((typeof data3 == "number") && (isFinite(data3))){
+if(data3 > 1440 || isNaN(data3)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxMinutes",schemaPath:"#/properties/maxMinutes/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1440},message:"must be <= 1440"}];
+return false;
+}
+else {
+if(data3 < 1 || isNaN(data3)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxMinutes",schemaPath:"#/properties/maxMinutes/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.reviewer !== undefined){
+let data4 = data.reviewer;
+const _errs11 = errors;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(!pattern_55c966bf99d2.test(data4)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data4.length > 64 && func_0044e423799d(data4) > 64){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data4.length < 1){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.skipReview !== undefined){
+const _errs14 = errors;
+if(typeof data.skipReview !== "boolean"){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/skipReview",schemaPath:"#/properties/skipReview/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs14 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.changesTests !== undefined){
+let data6 = data.changesTests;
+const _errs16 = errors;
+if(errors === _errs16){
+if(Array.isArray(data6)){
+if(data6.length > 100){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/changesTests",schemaPath:"#/properties/changesTests/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
+return false;
+}
+else {
+var valid4 = true;
+const len0 = data6.length;
+for(let i0=0; i0<len0; i0++){
+let data7 = data6[i0];
+const _errs18 = errors;
+const _errs19 = errors;
+if(errors === _errs19){
+if(typeof data7 === "string"){
+if(data7.length > 500 && func_0044e423799d(data7) > 500){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/changesTests/" + i0,schemaPath:"spec://protocol/#/$defs/ChangeableTests/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+return false;
+}
+else {
+if(data7.length < 1){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/changesTests/" + i0,schemaPath:"spec://protocol/#/$defs/ChangeableTests/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/changesTests/" + i0,schemaPath:"spec://protocol/#/$defs/ChangeableTests/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid4 = _errs18 === errors;
+if(!valid4){
+break;
+}
+}
+}
+}
+else {
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/changesTests",schemaPath:"#/properties/changesTests/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs16 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs21 = errors;
 if(typeof data.stopBeforeMerge !== "boolean"){
 validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/stopBeforeMerge",schemaPath:"#/properties/stopBeforeMerge/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs21 === errors;
 if(valid0){
-const _errs11 = errors;
+const _errs23 = errors;
 if(typeof data.allowNoChecks !== "boolean"){
 validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/allowNoChecks",schemaPath:"#/properties/allowNoChecks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs11 === errors;
+var valid0 = _errs23 === errors;
 if(valid0){
 if(data.bots !== undefined){
-let data5 = data.bots;
-const _errs13 = errors;
-if(errors === _errs13){
-if(Array.isArray(data5)){
-if(data5.length > 20){
+let data10 = data.bots;
+const _errs25 = errors;
+if(errors === _errs25){
+if(Array.isArray(data10)){
+if(data10.length > 20){
 validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots",schemaPath:"#/properties/bots/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
-var valid3 = true;
-const len0 = data5.length;
-for(let i0=0; i0<len0; i0++){
-let data6 = data5[i0];
-const _errs15 = errors;
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data6 === "string"){
-if(!pattern_72b34283049e.test(data6)){
-validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{pattern: "^[^\\s/]+(/[^\\s/]+)?$"},message:"must match pattern \""+"^[^\\s/]+(/[^\\s/]+)?$"+"\""}];
+var valid6 = true;
+const len1 = data10.length;
+for(let i1=0; i1<len1; i1++){
+let data11 = data10[i1];
+const _errs27 = errors;
+const _errs28 = errors;
+if(errors === _errs28){
+if(typeof data11 === "string"){
+if(!pattern_72b34283049e.test(data11)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i1,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{pattern: "^[^\\s/]+(/[^\\s/]+)?$"},message:"must match pattern \""+"^[^\\s/]+(/[^\\s/]+)?$"+"\""}];
 return false;
 }
 else {
-if(data6.length > 255 && func_0044e423799d(data6) > 255){
-validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+if(data11.length > 255 && func_0044e423799d(data11) > 255){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i1,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 }
 }
 else {
-validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i1,schemaPath:"spec://protocol/#/$defs/ReviewerName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
-var valid3 = _errs15 === errors;
-if(!valid3){
+var valid6 = _errs27 === errors;
+if(!valid6){
 break;
 }
 }
@@ -1941,10 +2068,14 @@ validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots",sch
 return false;
 }
 }
-var valid0 = _errs13 === errors;
+var valid0 = _errs25 === errors;
 }
 else {
 var valid0 = true;
+}
+}
+}
+}
 }
 }
 }
@@ -14597,16 +14728,27 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.way !== undefined){
-let data2 = data.way;
+if(data.task !== undefined){
+let data2 = data.task;
 const _errs7 = errors;
-if(typeof data2 !== "string"){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/way",schemaPath:"spec://protocol/#/$defs/LandingWay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+const _errs8 = errors;
+if(errors === _errs8){
+if(typeof data2 === "string"){
+if(data2.length > 100000 && func_0044e423799d(data2) > 100000){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/task",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
-if(!(((data2 === "folder") || (data2 === "remote")) || (data2 === "pull_request"))){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/way",schemaPath:"spec://protocol/#/$defs/LandingWay/enum",keyword:"enum",params:{allowedValues: schema_64166388ae46.enum},message:"must be equal to one of the allowed values"}];
+else {
+if(data2.length < 1){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/task",schemaPath:"spec://protocol/#/$defs/Prompt/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
+}
+}
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/task",schemaPath:"spec://protocol/#/$defs/Prompt/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
 }
 var valid0 = _errs7 === errors;
 }
@@ -14614,35 +14756,135 @@ else {
 var valid0 = true;
 }
 if(valid0){
-let data3 = data.maxRounds;
+if(data.after !== undefined){
+let data3 = data.after;
 const _errs10 = errors;
-if(!(((typeof data3 == "number") && (!(data3 % 1) && !isNaN(data3))) && (isFinite(data3)))){
+if(errors === _errs10){
+if(Array.isArray(data3)){
+if(data3.length > 20){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/after",schemaPath:"#/properties/after/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+return false;
+}
+else {
+var valid4 = true;
+const len0 = data3.length;
+for(let i0=0; i0<len0; i0++){
+let data4 = data3[i0];
+const _errs12 = errors;
+const _errs13 = errors;
+if(typeof data4 === "string"){
+func_223810ecdb56(data4, data3, i0);
+}
+if(errors === _errs13){
+if(typeof data4 === "string"){
+if(!pattern_64183f370c71.test(data4)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/after/" + i0,schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/after/" + i0,schemaPath:"spec://protocol/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid4 = _errs12 === errors;
+if(!valid4){
+break;
+}
+}
+}
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/after",schemaPath:"#/properties/after/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.job !== undefined){
+let data5 = data.job;
+const _errs15 = errors;
+const _errs16 = errors;
+if(errors === _errs16){
+if(typeof data5 === "string"){
+if(!pattern_eb703d5bca57.test(data5)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/job",schemaPath:"spec://protocol/#/$defs/LandingJob/pattern",keyword:"pattern",params:{pattern: "^\\S(.*\\S)?$"},message:"must match pattern \""+"^\\S(.*\\S)?$"+"\""}];
+return false;
+}
+else {
+if(data5.length > 200 && func_0044e423799d(data5) > 200){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/job",schemaPath:"spec://protocol/#/$defs/LandingJob/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+return false;
+}
+else {
+if(data5.length < 1){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/job",schemaPath:"spec://protocol/#/$defs/LandingJob/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/job",schemaPath:"spec://protocol/#/$defs/LandingJob/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs15 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.way !== undefined){
+let data6 = data.way;
+const _errs18 = errors;
+if(typeof data6 !== "string"){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/way",schemaPath:"spec://protocol/#/$defs/LandingWay/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!(((data6 === "folder") || (data6 === "remote")) || (data6 === "pull_request"))){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/way",schemaPath:"spec://protocol/#/$defs/LandingWay/enum",keyword:"enum",params:{allowedValues: schema_64166388ae46.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs18 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data7 = data.maxRounds;
+const _errs21 = errors;
+if(!(((typeof data7 == "number") && (!(data7 % 1) && !isNaN(data7))) && (isFinite(data7)))){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs10){
-if((typeof data3 == "number") && (isFinite(data3))){
-if(data3 > 20 || isNaN(data3)){
+if(errors === _errs21){
+if((typeof data7 == "number") && (isFinite(data7))){
+if(data7 > 20 || isNaN(data7)){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/maximum",keyword:"maximum",params:{comparison: "<=", limit: 20},message:"must be <= 20"}];
 return false;
 }
 else {
-if(data3 < 0 || isNaN(data3)){
+if(data7 < 0 || isNaN(data7)){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxRounds",schemaPath:"#/properties/maxRounds/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"}];
 return false;
 }
 }
 }
 }
-var valid0 = _errs10 === errors;
+var valid0 = _errs21 === errors;
 if(valid0){
 if(data.maxCost !== undefined){
-let data4 = data.maxCost;
-const _errs12 = errors;
-const _errs13 = errors;
-if(errors === _errs13){
-if(typeof data4 === "string"){
-if(!pattern_104c4714be7b.test(data4)){
+let data8 = data.maxCost;
+const _errs23 = errors;
+const _errs24 = errors;
+if(errors === _errs24){
+if(typeof data8 === "string"){
+if(!pattern_104c4714be7b.test(data8)){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
 return false;
 }
@@ -14652,85 +14894,34 @@ validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxCost",schema
 return false;
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = _errs23 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-let data5 = data.permissions;
-const _errs15 = errors;
-if(typeof data5 !== "string"){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(data.maxMinutes !== undefined){
+let data9 = data.maxMinutes;
+const _errs26 = errors;
+if(!(((typeof data9 == "number") && (!(data9 % 1) && !isNaN(data9))) && (isFinite(data9)))){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxMinutes",schemaPath:"#/properties/maxMinutes/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(!((((data5 === "routine") || (data5 === "ask")) || (data5 === "allow")) || (data5 === "reject"))){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_d0bc7146ce7a.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid0 = _errs15 === errors;
-if(valid0){
-const _errs17 = errors;
-if(typeof data.stopBeforeMerge !== "boolean"){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/stopBeforeMerge",schemaPath:"#/properties/stopBeforeMerge/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-var valid0 = _errs17 === errors;
-if(valid0){
-const _errs19 = errors;
-if(typeof data.allowNoChecks !== "boolean"){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/allowNoChecks",schemaPath:"#/properties/allowNoChecks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-var valid0 = _errs19 === errors;
-if(valid0){
-if(data.bots !== undefined){
-let data8 = data.bots;
-const _errs21 = errors;
-if(errors === _errs21){
-if(Array.isArray(data8)){
-if(data8.length > 20){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots",schemaPath:"#/properties/bots/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+if(errors === _errs26){
+if((typeof data9 == "number") && (isFinite(data9))){
+if(data9 > 1440 || isNaN(data9)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxMinutes",schemaPath:"#/properties/maxMinutes/maximum",keyword:"maximum",params:{comparison: "<=", limit: 1440},message:"must be <= 1440"}];
 return false;
 }
 else {
-var valid5 = true;
-const len0 = data8.length;
-for(let i0=0; i0<len0; i0++){
-let data9 = data8[i0];
-const _errs23 = errors;
-const _errs24 = errors;
-if(errors === _errs24){
-if(typeof data9 === "string"){
-if(!pattern_72b34283049e.test(data9)){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{pattern: "^[^\\s/]+(/[^\\s/]+)?$"},message:"must match pattern \""+"^[^\\s/]+(/[^\\s/]+)?$"+"\""}];
-return false;
-}
-else {
-if(data9.length > 255 && func_0044e423799d(data9) > 255){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+if(data9 < 1 || isNaN(data9)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxMinutes",schemaPath:"#/properties/maxMinutes/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-else {
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
 }
-}
-var valid5 = _errs23 === errors;
-if(!valid5){
-break;
-}
-}
-}
-}
-else {
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots",schemaPath:"#/properties/bots/type",keyword:"type",params:{type: "array"},message:"must be array"}];
-return false;
-}
-}
-var valid0 = _errs21 === errors;
+var valid0 = _errs26 === errors;
 }
 else {
 var valid0 = true;
@@ -14738,9 +14929,9 @@ var valid0 = true;
 if(valid0){
 if(data.reviewer !== undefined){
 let data10 = data.reviewer;
-const _errs26 = errors;
-const _errs27 = errors;
-if(errors === _errs27){
+const _errs28 = errors;
+const _errs29 = errors;
+if(errors === _errs29){
 if(typeof data10 === "string"){
 if(!pattern_55c966bf99d2.test(data10)){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
@@ -14764,23 +14955,165 @@ validate_whole_NewLanding.errors = [{instancePath:instancePath+"/reviewer",schem
 return false;
 }
 }
-var valid0 = _errs26 === errors;
+var valid0 = _errs28 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.skipReview !== undefined){
+const _errs31 = errors;
+if(typeof data.skipReview !== "boolean"){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/skipReview",schemaPath:"#/properties/skipReview/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs31 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.changesTests !== undefined){
+let data12 = data.changesTests;
+const _errs33 = errors;
+if(errors === _errs33){
+if(Array.isArray(data12)){
+if(data12.length > 100){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/changesTests",schemaPath:"#/properties/changesTests/maxItems",keyword:"maxItems",params:{limit: 100},message:"must NOT have more than 100 items"}];
+return false;
+}
+else {
+var valid10 = true;
+const len1 = data12.length;
+for(let i1=0; i1<len1; i1++){
+let data13 = data12[i1];
+const _errs35 = errors;
+const _errs36 = errors;
+if(errors === _errs36){
+if(typeof data13 === "string"){
+if(data13.length > 500 && func_0044e423799d(data13) > 500){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/changesTests/" + i1,schemaPath:"spec://protocol/#/$defs/ChangeableTests/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+return false;
+}
+else {
+if(data13.length < 1){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/changesTests/" + i1,schemaPath:"spec://protocol/#/$defs/ChangeableTests/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/changesTests/" + i1,schemaPath:"spec://protocol/#/$defs/ChangeableTests/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid10 = _errs35 === errors;
+if(!valid10){
+break;
+}
+}
+}
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/changesTests",schemaPath:"#/properties/changesTests/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs33 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data14 = data.permissions;
+const _errs38 = errors;
+if(typeof data14 !== "string"){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((((data14 === "routine") || (data14 === "ask")) || (data14 === "allow")) || (data14 === "reject"))){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/permissions",schemaPath:"#/properties/permissions/enum",keyword:"enum",params:{allowedValues: schema_4cec07cf39b1.properties.permissions.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs38 === errors;
+if(valid0){
+const _errs40 = errors;
+if(typeof data.stopBeforeMerge !== "boolean"){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/stopBeforeMerge",schemaPath:"#/properties/stopBeforeMerge/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs40 === errors;
+if(valid0){
+const _errs42 = errors;
+if(typeof data.allowNoChecks !== "boolean"){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/allowNoChecks",schemaPath:"#/properties/allowNoChecks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs42 === errors;
+if(valid0){
+if(data.bots !== undefined){
+let data17 = data.bots;
+const _errs44 = errors;
+if(errors === _errs44){
+if(Array.isArray(data17)){
+if(data17.length > 20){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots",schemaPath:"#/properties/bots/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
+return false;
+}
+else {
+var valid12 = true;
+const len2 = data17.length;
+for(let i2=0; i2<len2; i2++){
+let data18 = data17[i2];
+const _errs46 = errors;
+const _errs47 = errors;
+if(errors === _errs47){
+if(typeof data18 === "string"){
+if(!pattern_72b34283049e.test(data18)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots/" + i2,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{pattern: "^[^\\s/]+(/[^\\s/]+)?$"},message:"must match pattern \""+"^[^\\s/]+(/[^\\s/]+)?$"+"\""}];
+return false;
+}
+else {
+if(data18.length > 255 && func_0044e423799d(data18) > 255){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots/" + i2,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots/" + i2,schemaPath:"spec://protocol/#/$defs/ReviewerName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid12 = _errs46 === errors;
+if(!valid12){
+break;
+}
+}
+}
+}
+else {
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots",schemaPath:"#/properties/bots/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+return false;
+}
+}
+var valid0 = _errs44 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.commitMessage !== undefined){
-let data11 = data.commitMessage;
-const _errs29 = errors;
-if(errors === _errs29){
-if(typeof data11 === "string"){
-if(data11.length > 65536 && func_0044e423799d(data11) > 65536){
+let data19 = data.commitMessage;
+const _errs49 = errors;
+if(errors === _errs49){
+if(typeof data19 === "string"){
+if(data19.length > 65536 && func_0044e423799d(data19) > 65536){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/commitMessage",schemaPath:"#/properties/commitMessage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
 return false;
 }
 else {
-if(data11.length < 1){
+if(data19.length < 1){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/commitMessage",schemaPath:"#/properties/commitMessage/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14791,24 +15124,24 @@ validate_whole_NewLanding.errors = [{instancePath:instancePath+"/commitMessage",
 return false;
 }
 }
-var valid0 = _errs29 === errors;
+var valid0 = _errs49 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.title !== undefined){
-let data12 = data.title;
-const _errs31 = errors;
-const _errs32 = errors;
-if(errors === _errs32){
-if(typeof data12 === "string"){
-if(data12.length > 256 && func_0044e423799d(data12) > 256){
+let data20 = data.title;
+const _errs51 = errors;
+const _errs52 = errors;
+if(errors === _errs52){
+if(typeof data20 === "string"){
+if(data20.length > 256 && func_0044e423799d(data20) > 256){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
 }
 else {
-if(data12.length < 1){
+if(data20.length < 1){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/title",schemaPath:"spec://protocol/#/$defs/GithubTitle/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -14819,19 +15152,19 @@ validate_whole_NewLanding.errors = [{instancePath:instancePath+"/title",schemaPa
 return false;
 }
 }
-var valid0 = _errs31 === errors;
+var valid0 = _errs51 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.body !== undefined){
-let data13 = data.body;
-const _errs34 = errors;
-const _errs35 = errors;
-if(errors === _errs35){
-if(typeof data13 === "string"){
-if(data13.length > 65536 && func_0044e423799d(data13) > 65536){
+let data21 = data.body;
+const _errs54 = errors;
+const _errs55 = errors;
+if(errors === _errs55){
+if(typeof data21 === "string"){
+if(data21.length > 65536 && func_0044e423799d(data21) > 65536){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/body",schemaPath:"spec://protocol/#/$defs/GithubText/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 65536 characters"}];
 return false;
 }
@@ -14841,34 +15174,40 @@ validate_whole_NewLanding.errors = [{instancePath:instancePath+"/body",schemaPat
 return false;
 }
 }
-var valid0 = _errs34 === errors;
+var valid0 = _errs54 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.skipHooks !== undefined){
-const _errs37 = errors;
+const _errs57 = errors;
 if(typeof data.skipHooks !== "boolean"){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/skipHooks",schemaPath:"#/properties/skipHooks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs37 === errors;
+var valid0 = _errs57 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.skipSigning !== undefined){
-const _errs39 = errors;
+const _errs59 = errors;
 if(typeof data.skipSigning !== "boolean"){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/skipSigning",schemaPath:"#/properties/skipSigning/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs39 === errors;
+var valid0 = _errs59 === errors;
 }
 else {
 var valid0 = true;
+}
+}
+}
+}
+}
+}
 }
 }
 }

@@ -73,9 +73,9 @@ const pattern_f950d5ebe423 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$");
 
 const pattern_ff2eb8677a2e = new RegExp("^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$");
 
-const schema_03ec75acade2 = {"type":"string","enum":["none","minimal","low","medium","high","xhigh","max"]};
+const schema_00a9c0e11e14 = {"type":"string","enum":["other_tasks","task_failed","unread","tests_changed","protected_files","findings","repair_failed","changed","base_fails","timed_out","base_moves","disk_full","setup_failed","not_run","no_tests","flaky","limit","checks","blocked"]};
 
-const schema_05a2279957e9 = {"type":"string","enum":["unread","tests_changed","protected_files","findings","repair_failed","changed","base_fails","timed_out","base_moves","disk_full","setup_failed","not_run","no_tests","flaky","limit","checks","blocked"]};
+const schema_03ec75acade2 = {"type":"string","enum":["none","minimal","low","medium","high","xhigh","max"]};
 
 const schema_1cc7928049bb = {"type":"string","enum":["schedule","interval","event","webhook","user"]};
 
@@ -5340,8 +5340,8 @@ if(typeof data2 !== "string"){
 validate_type_LandingEntry.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((((((((((((((data2 === "unread") || (data2 === "tests_changed")) || (data2 === "protected_files")) || (data2 === "findings")) || (data2 === "repair_failed")) || (data2 === "changed")) || (data2 === "base_fails")) || (data2 === "timed_out")) || (data2 === "base_moves")) || (data2 === "disk_full")) || (data2 === "setup_failed")) || (data2 === "not_run")) || (data2 === "no_tests")) || (data2 === "flaky")) || (data2 === "limit")) || (data2 === "checks")) || (data2 === "blocked"))){
-validate_type_LandingEntry.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/enum",keyword:"enum",params:{allowedValues: schema_05a2279957e9.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((((((((((data2 === "other_tasks") || (data2 === "task_failed")) || (data2 === "unread")) || (data2 === "tests_changed")) || (data2 === "protected_files")) || (data2 === "findings")) || (data2 === "repair_failed")) || (data2 === "changed")) || (data2 === "base_fails")) || (data2 === "timed_out")) || (data2 === "base_moves")) || (data2 === "disk_full")) || (data2 === "setup_failed")) || (data2 === "not_run")) || (data2 === "no_tests")) || (data2 === "flaky")) || (data2 === "limit")) || (data2 === "checks")) || (data2 === "blocked"))){
+validate_type_LandingEntry.errors = [{instancePath:instancePath+"/reason",schemaPath:"spec://protocol/#/$defs/HoldReason/enum",keyword:"enum",params:{allowedValues: schema_00a9c0e11e14.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs7 === errors;

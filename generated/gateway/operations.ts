@@ -137,6 +137,7 @@ import type {
   Landing,
   LandingApproval,
   LandingId,
+  LandingJob,
   LandingPage,
   LandingRejection,
   LandingReview,
@@ -1760,6 +1761,8 @@ export interface LandingsListInput {
   cursor?: Cursor;
   /** Lists only the landings of this session. */
   sessionId?: SessionId;
+  /** Lists only the landings of this job. */
+  job?: LandingJob;
   /** If true, lists only landings that have not ended, including held ones. */
   open: boolean;
 }
@@ -4848,7 +4851,9 @@ export interface LandingsOperations<Call> {
    * differ from `tree`. Fails with `INVALID_STATE` if the session has an open landing, no changes or no way to land, or if the way needs
    * a test command that the repository lacks.
    *
-   * Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
+   * With `task`, it approves the work in advance. The landing waits for `after`, runs the task, and lets a reviewer read all changes.
+   *
+   * Guidance during a task or a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
    * not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
    *
    * Landings that wait for the same folder or server are tested together. Each has its own commit in the base, which moves only to a tested one.
@@ -4870,6 +4875,8 @@ export interface LandingsOperations<Call> {
    * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
    * Its `blocking` findings are dismissed. It requires the same permissions as a new landing.
    *
+   * With `isTaskDue`, it approves no files. The agent starts or continues its task, without the sessions of `after` that have held it.
+   *
    * Fails with `INVALID_STATE` unless the landing is held, or if conflicts are resolved only in part.
    */
   readonly approve: (input: LandingsApproveInput, call: Call) => Promise<LandingsApproveResult>;
@@ -4878,7 +4885,9 @@ export interface LandingsOperations<Call> {
    * Rejects the repair of a held landing. The session returns to the work that was approved or pushed last, and the agent tries again with
    * the comment. The limits of rounds and cost begin again. It requires the same permissions as a new landing.
    *
-   * Fails with `INVALID_STATE` unless the landing is held after a repair, or if that repair was pushed or a person has edited the files.
+   * With `isApprovedInAdvance`, nothing is undone. The agent gets the comment, and continues from the present files.
+   *
+   * Fails with `INVALID_STATE` unless the landing is held after a task or a repair, or if that repair was pushed or a person has edited the files.
    */
   readonly reject: (input: LandingsRejectInput, call: Call) => Promise<LandingsRejectResult>;
 
@@ -4894,7 +4903,7 @@ export interface LandingsOperations<Call> {
    * Lets a waiting landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
    * although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
    *
-   * Fails with `INVALID_STATE` unless the landing is waiting, or if the repository has no test command that it needs.
+   * Fails with `INVALID_STATE` unless the landing is waiting with `retryAt`, or if the repository has no test command that it needs.
    */
   readonly retry: (input: LandingsRetryInput, call: Call) => Promise<LandingsRetryResult>;
 
@@ -4902,7 +4911,7 @@ export interface LandingsOperations<Call> {
    * Stops a landing. Ends its tests, its repair and the review of that. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
    * until the gateway knows the result, and then becomes `landed` or `stopped`.
    *
-   * If it is held with an unread repair, the session returns to the work that was approved or pushed last; see `discardId`. The repair
+   * If it is held with an unread repair of files that a person has approved, the session returns to the work that was approved or pushed last; see `discardId`. The repair
    * stays if it was pushed or a person has edited the files, and `message` then has the reason.
    */
   readonly stop: (input: LandingsStopInput, call: Call) => Promise<LandingsStopResult>;

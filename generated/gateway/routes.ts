@@ -3158,7 +3158,7 @@ export const ROUTES: readonly RouteRow[] = [
     takesFiles: false,
     takesBytes: false,
     eventType: null,
-    parameters: [{ name: "limit", wireName: "limit", in: "query" }, { name: "cursor", wireName: "cursor", in: "query" }, { name: "sessionId", wireName: "sessionId", in: "query" }, { name: "open", wireName: "open", in: "query" }],
+    parameters: [{ name: "limit", wireName: "limit", in: "query" }, { name: "cursor", wireName: "cursor", in: "query" }, { name: "sessionId", wireName: "sessionId", in: "query" }, { name: "job", wireName: "job", in: "query" }, { name: "open", wireName: "open", in: "query" }],
     validators: { query: parameters.LandingsList_query },
     serializers: { 200: serializeLandingPage },
     handle: (operations, input, call) => operations.landings.list(input as handler.LandingsListInput, call),

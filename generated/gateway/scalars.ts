@@ -31,6 +31,8 @@ export const SCALARS = {
    * name or task, and `{id}` the first 8 characters of its ID.
    */
   BranchPattern: { minLength: 1, maxLength: 100 },
+  /** A path, or a pattern as in `.gitignore`, for tests or their settings. */
+  ChangeableTests: { minLength: 1, maxLength: 500 },
   /** Name of a check of a pull request. */
   CheckName: { maxLength: 1000 },
   /** Event ID chosen by the sender, to make a retry safe. Within `roomRetention`, a room takes one event of a sender for each value. */
@@ -154,6 +156,8 @@ export const SCALARS = {
   JournalPosition: { pattern: "^[0-9]{1,16}(:[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12})?$" },
   /** ID of a landing, assigned by the gateway. */
   LandingId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
+  /** Name that groups the landings of one plan: one line, without spaces at its ends. */
+  LandingJob: { pattern: "^\\S(.*\\S)?$", minLength: 1, maxLength: 200 },
   /** Name of a limit of a subscription, as its agent reports it. */
   LimitName: { maxLength: 100 },
   /** Name of a label or a state in Linear. */

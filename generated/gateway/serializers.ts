@@ -1135,6 +1135,15 @@ export function serializeLanding(value: Landing): string {
   let json = "{\"id\":\"" + value.id + "\",\"state\":\"" + value.state + "\",\"round\":" + jsonNumber(value.round) + ",\"maxRounds\":" + jsonNumber(value.maxRounds) + ",\"sessionId\":\"" + value.sessionId + "\",\"repositoryId\":\"" + value.repositoryId + "\",\"subject\":" + JSON.stringify(value.subject) + ",\"way\":\"" + value.way + "\",\"base\":" + JSON.stringify(value.base) + ",\"approvedCheckpoint\":" + JSON.stringify(value.approvedCheckpoint) + ",\"repairs\":" + jsonNumber(value.repairs) + ",\"steps\":" + `[${value.steps.map(serializeLandingStep).join(",")}]` + ",\"approvedBy\":" + JSON.stringify(value.approvedBy) + ",\"createdAt\":\"" + value.createdAt + "\",\"updatedAt\":\"" + value.updatedAt + "\"";
   if (value.reason !== undefined) json += ",\"reason\":\"" + value.reason + "\"";
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
+  if (value.task !== undefined) json += ",\"task\":" + JSON.stringify(value.task);
+  if (value.job !== undefined) json += ",\"job\":" + JSON.stringify(value.job);
+  if (value.after !== undefined) json += ",\"after\":" + (JSON.stringify(value.after) ?? "null");
+  if (value.waitsFor !== undefined) json += ",\"waitsFor\":\"" + value.waitsFor + "\"";
+  if (value.changesTests !== undefined) json += ",\"changesTests\":" + (JSON.stringify(value.changesTests) ?? "null");
+  if (value.isTaskDue !== undefined) json += ",\"isTaskDue\":" + value.isTaskDue;
+  if (value.isApprovedInAdvance !== undefined) json += ",\"isApprovedInAdvance\":" + value.isApprovedInAdvance;
+  if (value.isUnread !== undefined) json += ",\"isUnread\":" + value.isUnread;
+  if (value.newTests !== undefined) json += ",\"newTests\":" + writeLandingNewTests(value.newTests);
   if (value.commit !== undefined) json += ",\"commit\":" + JSON.stringify(value.commit);
   if (value.repaired !== undefined) json += ",\"repaired\":" + writeLandingRepaired(value.repaired);
   if (value.unread !== undefined) json += ",\"unread\":" + writeLandingUnread(value.unread);
@@ -2961,6 +2970,10 @@ export function serializeAutomationLanding(value: AutomationLanding): string {
   let json = "{\"way\":\"" + value.way + "\"";
   if (value.maxRounds !== undefined) json += ",\"maxRounds\":" + jsonNumber(value.maxRounds);
   if (value.maxCost !== undefined) json += ",\"maxCost\":" + JSON.stringify(value.maxCost);
+  if (value.maxMinutes !== undefined) json += ",\"maxMinutes\":" + jsonNumber(value.maxMinutes);
+  if (value.reviewer !== undefined) json += ",\"reviewer\":" + JSON.stringify(value.reviewer);
+  if (value.skipReview !== undefined) json += ",\"skipReview\":" + value.skipReview;
+  if (value.changesTests !== undefined) json += ",\"changesTests\":" + (JSON.stringify(value.changesTests) ?? "null");
   if (value.stopBeforeMerge !== undefined) json += ",\"stopBeforeMerge\":" + value.stopBeforeMerge;
   if (value.allowNoChecks !== undefined) json += ",\"allowNoChecks\":" + value.allowNoChecks;
   if (value.bots !== undefined) json += ",\"bots\":" + (JSON.stringify(value.bots) ?? "null");
@@ -3001,6 +3014,15 @@ function writeComparisonBase(value: {
   tests: readonly TestRun[];
 }): string {
   return "{\"tests\":" + `[${value.tests.map(serializeTestRun).join(",")}]` + "}";
+}
+
+function writeLandingNewTests(value: {
+  failWithoutChange: boolean;
+  failures?: Count;
+}): string {
+  let json = "{\"failWithoutChange\":" + value.failWithoutChange;
+  if (value.failures !== undefined) json += ",\"failures\":" + jsonNumber(value.failures);
+  return json + "}";
 }
 
 function writeLandingRepaired(value: {

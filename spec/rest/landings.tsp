@@ -5,6 +5,17 @@ using Protocol;
 @OpenAPI.tagMetadata("Landings", #{ description: "Approved work, which the gateway tests, repairs and merges into its base." })
 namespace Diminuendo;
 
+/** Name that groups the landings of one plan: one line, without spaces at its ends. */
+@minLength(1)
+@maxLength(200)
+@pattern("^\\S(.*\\S)?$")
+scalar LandingJob extends string;
+
+/** A path, or a pattern as in `.gitignore`, for tests or their settings. */
+@minLength(1)
+@maxLength(500)
+scalar ChangeableTests extends string;
+
 /** ID of a landing, assigned by the gateway. */
 scalar LandingId extends Uuid;
 
@@ -23,7 +34,8 @@ union LandingWay {
 /**
  * State of a landing. The last three are final.
  * - `queued`: it waits for other landings of the same repository and base.
- * - `waiting`: something other than the work prevents it, such as a base whose tests fail. It continues by itself.
+ * - `waiting`: something other than the work prevents it, such as an earlier task or a base whose tests fail. It continues by itself.
+ * - `working`: the session's agent does its task.
  * - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result, alone or together
  *   with other landings.
  * - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
@@ -38,6 +50,7 @@ union LandingWay {
 union LandingState {
   "queued",
   "waiting",
+  "working",
   "testing",
   "reviewing",
   "repairing",
@@ -51,12 +64,15 @@ union LandingState {
 
 /**
  * Reason why a landing is held or waiting.
- * - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also
- *   the reason if its reviewer has failed, or has given no valid answer.
+ * - `other_tasks`: it waits for a session of `after`, or because three tasks of its job are working. It is held while such a session is
+ *   deleted, is archived without having landed, or has a stopped landing.
+ * - `task_failed`: the turn of its task has failed or changed nothing.
+ * - `unread`: a task or a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is
+ *   also the reason if its reviewer has failed, or has given no valid answer.
  * - `findings`: a review has findings that the agent cannot be asked to repair. `findings` of the landing lists them.
  * - `tests_changed`: new code cannot go to the reviewer, because it has removed or skipped tests, passes only without the approved tests,
  *   or has changed tests that cannot be run.
- * - `protected_files`: a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
+ * - `protected_files`: a task or a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
  * - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
  * - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
  * - `base_fails`: the base fails without the work. The landing waits.
@@ -65,14 +81,16 @@ union LandingState {
  * - `disk_full`: the gateway's disk is full. The landing waits, unless that happened during a repair.
  * - `setup_failed`: the set-up command has failed twice. The landing waits if a server is unreachable, or if the base has the same failure.
  * - `not_run`: the test command could not start, lacks a program, or was killed. The landing waits if the base has the same failure.
- * - `no_tests`: after a repair, the test command succeeds without running a test, although it ran some before.
+ * - `no_tests`: after a task or a repair, the test command succeeds without running a test, although it ran some before.
  * - `flaky`: a test that the work adds has failed, and then passed. Approving the same files accepts that.
- * - `limit`: the rounds or credits are used up.
+ * - `limit`: the rounds, credits or minutes are used up.
  * - `checks`: checks are missing or cancelled for 10 minutes, or make no progress for 6 hours.
  * - `blocked`: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server
  *   is unreachable for 6 hours, or if a required review is missing for 7 days.
  */
 union HoldReason {
+  "other_tasks",
+  "task_failed",
   "unread",
   "tests_changed",
   "protected_files",
@@ -120,11 +138,36 @@ model LandingOptions {
   @maxValue(20)
   maxRounds?: int32 = 3;
 
-  /** Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price. */
+  /** Credits that its task, its repairs and their reviews may cost together. Fails with `INVALID_MESSAGE` if an agent has no price. */
   maxCost?: CreditAmount;
 
   /**
-   * Answer to those requests for permission that the session's mode and rules leave open during a repair.
+   * Minutes for which the agent may work in each turn, without waits for a person or a usage limit. By default 120 for work that is approved
+   * in advance, and otherwise unlimited.
+   */
+  @minValue(1)
+  @maxValue(1440)
+  maxMinutes?: int32;
+
+  /**
+   * Agent that reads the code that no person has read, which then lands if it finds nothing. By default that of the repository's
+   * `autoReview`. Without either, the session's own agent reads work that is approved in advance, in a new session. The new code of any
+   * other repair then holds the landing.
+   */
+  reviewer?: AgentType;
+
+  /** Only for work that is approved in advance: if true, no reviewer reads it, and it lands with `isUnread`. All other checks apply. */
+  skipReview?: boolean;
+
+  /**
+   * Only for work that is approved in advance: existing tests and their settings that it may change or delete. All others have to pass on
+   * the new code as they were. It never permits a change of hooks or CI files.
+   */
+  @maxItems(100)
+  changesTests?: ChangeableTests[];
+
+  /**
+   * Answer to those requests for permission that the session's mode and rules leave open during a task or a repair.
    * - `routine`: allows edits of ordinary files in the working tree, the commands of git that only read, and the repository's accepted
    *   commands, matched exactly. Anything else waits for a person, including edits of `.git`, hooks, agents' settings, and symlinks that
    *   lead out. It acts like `ask` if the landing's approver may not approve requests, or if an agent without a sandbox gets comments of
@@ -185,13 +228,23 @@ model NewLanding {
    */
   confirmUnread?: GitObjectId;
 
-  ...LandingOptions;
+  /**
+   * Prompt for work that is approved in advance. The agent gets it on the newest commit of the base. All changes of the session then count
+   * as new code that no person has read. It excludes `tree` and `confirmUnread`.
+   */
+  task?: Prompt;
 
   /**
-   * Agent that reads the new code of repairs, which then lands if it finds nothing. Its cost counts towards `maxCost`. By default that of the
-   * repository's `autoReview`. Without either, new code holds the landing.
+   * Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Each has to be older than this
+   * session, which rules out cycles.
    */
-  reviewer?: AgentType;
+  @maxItems(20)
+  after?: SessionId[];
+
+  /** Groups it with the other landings of a plan. Three tasks of one job work at a time. */
+  job?: LandingJob;
+
+  ...LandingOptions;
 
   /** Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository. */
   @minLength(1)
@@ -213,7 +266,7 @@ model LandingStep {
   at: Instant;
 
   /** Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command or of a merge with a fork. */
-  kind: "approved" | "rejected" | "passed" | "failed" | "flaky" | "fixed" | "repair" | "review" | "pushed" | "rerun" | "waiting" | "held" | "ended";
+  kind: "approved" | "task" | "rejected" | "passed" | "failed" | "flaky" | "fixed" | "repair" | "review" | "pushed" | "rerun" | "waiting" | "held" | "ended";
 
   /** Description for people. */
   text: ErrorMessage;
@@ -261,8 +314,40 @@ model Landing {
   sessionId: SessionId;
   repositoryId: RepositoryId;
 
-  /** First line of the message of its commits. */
+  /** First line of the message of its commits. Until its task is done, that is by default the name of the session. */
   subject: string;
+
+  /** Prompt of its task. Lists of landings omit it. */
+  task?: Prompt;
+
+  job?: LandingJob;
+
+  /** Sessions whose work has to land first. */
+  after?: SessionId[];
+
+  /** Present with the reason `other_tasks`: the session that `message` names as the cause. It can be a predecessor of one in `after`. */
+  waitsFor?: SessionId;
+
+  /** Tests and their settings that the work may change. */
+  changesTests?: ChangeableTests[];
+
+  /** True while the agent has not completed its task. Approving the held landing then approves no files, and lets the agent work. */
+  isTaskDue?: boolean;
+
+  /** True if the work is approved in advance, and no person has approved its files since. */
+  isApprovedInAdvance?: boolean;
+
+  /** True if it goes without a reviewer, so that neither a person nor an agent reads its code. */
+  isUnread?: boolean;
+
+  /** Present once the tests that work approved in advance adds or changes have run without its other changes. */
+  newTests?: {
+    /** False if they pass there, and so do not show that the change works. */
+    failWithoutChange: boolean;
+
+    /** Number of the tests that fail there. Absent unless the runner names them. */
+    failures?: Count;
+  };
 
   way: LandingWay;
 
@@ -284,7 +369,7 @@ model Landing {
     to: GitObjectId;
   };
 
-  /** Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that. */
+  /** Present while its task or its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that. */
   unread?: {
     /** The work without the new code, merged with the base. It has markers where the two sides do not explain a resolution. */
     from: GitObjectId;
@@ -302,7 +387,7 @@ model Landing {
   /** The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair. */
   discardId?: DiscardId;
 
-  /** Agent that reads the new code of its repairs. Absent if a person has to. */
+  /** Agent that reads the new code of its task and its repairs. Absent if a person has to, or with `isUnread`. */
   reviewer?: AgentType;
 
   /** True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none. */
@@ -311,7 +396,7 @@ model Landing {
   /** Present in reads and lists while it is queued, or has its turn to be tested and merged. */
   queue?: LandingQueue;
 
-  /** Present while it is waiting: the time at which the gateway tries again, unless the cause ends earlier. */
+  /** Present while it is waiting, except for other tasks: the time at which the gateway tries again, unless the cause ends earlier. */
   retryAt?: Instant;
 
   /** Page of its pull request. */
@@ -320,7 +405,7 @@ model Landing {
   /** Number of all its repairs. */
   repairs: Count;
 
-  /** Tokens and cost of all its repairs, and of their reviews. Absent if the agents have reported none. */
+  /** Tokens and cost of its task, its repairs and their reviews. Absent if the agents have reported none. */
   usage?: TurnUsage;
 
   /** Its last 100 steps, oldest first. */
@@ -414,7 +499,9 @@ interface Landings {
    * differ from `tree`. Fails with `INVALID_STATE` if the session has an open landing, no changes or no way to land, or if the way needs
    * a test command that the repository lacks.
    *
-   * Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
+   * With `task`, it approves the work in advance. The landing waits for `after`, runs the task, and lets a reviewer read all changes.
+   *
+   * Guidance during a task or a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
    * not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
    *
    * Landings that wait for the same folder or server are tested together. Each has its own commit in the base, which moves only to a tested one.
@@ -444,6 +531,9 @@ interface Landings {
     /** Lists only the landings of this session. */
     @query sessionId?: SessionId,
 
+    /** Lists only the landings of this job. */
+    @query job?: LandingJob,
+
     /** If true, lists only landings that have not ended, including held ones. */
     @query open?: boolean = false,
   ): LandingPage | Problem;
@@ -459,6 +549,8 @@ interface Landings {
   /**
    * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
    * Its `blocking` findings are dismissed. It requires the same permissions as a new landing.
+   *
+   * With `isTaskDue`, it approves no files. The agent starts or continues its task, without the sessions of `after` that have held it.
    *
    * Fails with `INVALID_STATE` unless the landing is held, or if conflicts are resolved only in part.
    */
@@ -476,7 +568,9 @@ interface Landings {
    * Rejects the repair of a held landing. The session returns to the work that was approved or pushed last, and the agent tries again with
    * the comment. The limits of rounds and cost begin again. It requires the same permissions as a new landing.
    *
-   * Fails with `INVALID_STATE` unless the landing is held after a repair, or if that repair was pushed or a person has edited the files.
+   * With `isApprovedInAdvance`, nothing is undone. The agent gets the comment, and continues from the present files.
+   *
+   * Fails with `INVALID_STATE` unless the landing is held after a task or a repair, or if that repair was pushed or a person has edited the files.
    */
   @post
   @route("/sessions/{sessionId}/landings/{landingId}/reject")
@@ -510,7 +604,7 @@ interface Landings {
    * Lets a waiting landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
    * although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
    *
-   * Fails with `INVALID_STATE` unless the landing is waiting, or if the repository has no test command that it needs.
+   * Fails with `INVALID_STATE` unless the landing is waiting with `retryAt`, or if the repository has no test command that it needs.
    */
   @summary("Tests a waiting landing again")
   @post
@@ -524,7 +618,7 @@ interface Landings {
    * Stops a landing. Ends its tests, its repair and the review of that. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
    * until the gateway knows the result, and then becomes `landed` or `stopped`.
    *
-   * If it is held with an unread repair, the session returns to the work that was approved or pushed last; see `discardId`. The repair
+   * If it is held with an unread repair of files that a person has approved, the session returns to the work that was approved or pushed last; see `discardId`. The repair
    * stays if it was pushed or a person has edited the files, and `message` then has the reason.
    */
   @post

@@ -18,7 +18,18 @@ import { cronSchedule, isTimeZone } from "./triggers/cron-schedule.ts";
 const STEP_REFERENCE = /\{\{\s*steps\.([\w-]+)/g;
 
 const POLICY_FIELDS: Record<keyof AutomationPolicy, true> = { permissions: true, questions: true, git: true, hosts: true, land: true };
-const LANDING_FIELDS = { way: true, maxRounds: true, maxCost: true, stopBeforeMerge: true, allowNoChecks: true, bots: true };
+const LANDING_FIELDS = {
+  way: true,
+  maxRounds: true,
+  maxCost: true,
+  stopBeforeMerge: true,
+  allowNoChecks: true,
+  bots: true,
+  maxMinutes: true,
+  reviewer: true,
+  skipReview: true,
+  changesTests: true,
+};
 const HOSTS_FIELD = "/policy/hosts";
 
 /** Knowledge of the gateway that the check of an automation needs. */

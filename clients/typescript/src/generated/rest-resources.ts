@@ -150,6 +150,7 @@ import type {
   Landing,
   LandingApproval,
   LandingId,
+  LandingJob,
   LandingPage,
   LandingRejection,
   LandingReview,
@@ -1441,6 +1442,8 @@ export interface LandingsListParams {
   readonly cursor?: Cursor;
   /** Lists only the landings of this session. */
   readonly sessionId?: SessionId;
+  /** Lists only the landings of this job. */
+  readonly job?: LandingJob;
   /** If true, lists only landings that have not ended, including held ones. */
   readonly open?: boolean;
 }
@@ -4875,7 +4878,9 @@ export class LandingsRest {
    * differ from `tree`. Fails with `INVALID_STATE` if the session has an open landing, no changes or no way to land, or if the way needs
    * a test command that the repository lacks.
    *
-   * Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
+   * With `task`, it approves the work in advance. The landing waits for `after`, runs the task, and lets a reviewer read all changes.
+   *
+   * Guidance during a task or a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
    * not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
    *
    * Landings that wait for the same folder or server are tested together. Each has its own commit in the base, which moves only to a tested one.
@@ -4897,7 +4902,7 @@ export class LandingsRest {
    * Requires `session:read`. `GET /api/v1/landings`.
    */
   list(input: LandingsListParams = {}, options?: RequestOptions): RestPages<LandingPage, Landing> {
-    return this.#rest.pages<LandingPage, Landing>({"method":"GET","path":"/api/v1/landings","body":"json","query":["limit","cursor","sessionId","open"]}, input, options);
+    return this.#rest.pages<LandingPage, Landing>({"method":"GET","path":"/api/v1/landings","body":"json","query":["limit","cursor","sessionId","job","open"]}, input, options);
   }
 
   /**
@@ -4913,6 +4918,8 @@ export class LandingsRest {
    * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
    * Its `blocking` findings are dismissed. It requires the same permissions as a new landing.
    *
+   * With `isTaskDue`, it approves no files. The agent starts or continues its task, without the sessions of `after` that have held it.
+   *
    * Fails with `INVALID_STATE` unless the landing is held, or if conflicts are resolved only in part.
    *
    * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve`.
@@ -4925,7 +4932,9 @@ export class LandingsRest {
    * Rejects the repair of a held landing. The session returns to the work that was approved or pushed last, and the agent tries again with
    * the comment. The limits of rounds and cost begin again. It requires the same permissions as a new landing.
    *
-   * Fails with `INVALID_STATE` unless the landing is held after a repair, or if that repair was pushed or a person has edited the files.
+   * With `isApprovedInAdvance`, nothing is undone. The agent gets the comment, and continues from the present files.
+   *
+   * Fails with `INVALID_STATE` unless the landing is held after a task or a repair, or if that repair was pushed or a person has edited the files.
    *
    * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/landings/{landingId}/reject`.
    */
@@ -4949,7 +4958,7 @@ export class LandingsRest {
    * Lets a waiting landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
    * although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
    *
-   * Fails with `INVALID_STATE` unless the landing is waiting, or if the repository has no test command that it needs.
+   * Fails with `INVALID_STATE` unless the landing is waiting with `retryAt`, or if the repository has no test command that it needs.
    *
    * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/landings/{landingId}/retry`.
    */
@@ -4961,7 +4970,7 @@ export class LandingsRest {
    * Stops a landing. Ends its tests, its repair and the review of that. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
    * until the gateway knows the result, and then becomes `landed` or `stopped`.
    *
-   * If it is held with an unread repair, the session returns to the work that was approved or pushed last; see `discardId`. The repair
+   * If it is held with an unread repair of files that a person has approved, the session returns to the work that was approved or pushed last; see `discardId`. The repair
    * stays if it was pushed or a person has edited the files, and `message` then has the reason.
    *
    * Requires `session:write` and `session:read`. `POST /api/v1/sessions/{sessionId}/landings/{landingId}/stop`.

@@ -1325,8 +1325,26 @@ export interface AutomationLanding {
   way: LandingWay;
   /** Maximum number of the agent's turns, for conflicts, failures and comments together. */
   maxRounds?: number;
-  /** Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price. */
+  /** Credits that its task, its repairs and their reviews may cost together. Fails with `INVALID_MESSAGE` if an agent has no price. */
   maxCost?: CreditAmount;
+  /**
+   * Minutes for which the agent may work in each turn, without waits for a person or a usage limit. By default 120 for work that is approved
+   * in advance, and otherwise unlimited.
+   */
+  maxMinutes?: number;
+  /**
+   * Agent that reads the code that no person has read, which then lands if it finds nothing. By default that of the repository's
+   * `autoReview`. Without either, the session's own agent reads work that is approved in advance, in a new session. The new code of any
+   * other repair then holds the landing.
+   */
+  reviewer?: AgentType;
+  /** Only for work that is approved in advance: if true, no reviewer reads it, and it lands with `isUnread`. All other checks apply. */
+  skipReview?: boolean;
+  /**
+   * Only for work that is approved in advance: existing tests and their settings that it may change or delete. All others have to pass on
+   * the new code as they were. It never permits a change of hooks or CI files.
+   */
+  changesTests?: ChangeableTests[];
   /**
    * Only for a pull request: if true, it stays open once its checks have passed.
    *
@@ -1660,6 +1678,9 @@ export interface ChangeTotals {
   /** Number of deleted lines. */
   deletions: Count;
 }
+
+/** A path, or a pattern as in `.gitignore`, for tests or their settings. */
+export type ChangeableTests = string;
 
 /** A file that differs between two trees. */
 export interface ChangedFile {
@@ -3994,12 +4015,15 @@ export interface HistoryToolCall {
 
 /**
  * Reason why a landing is held or waiting.
- * - `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also
- * the reason if its reviewer has failed, or has given no valid answer.
+ * - `other_tasks`: it waits for a session of `after`, or because three tasks of its job are working. It is held while such a session is
+ * deleted, is archived without having landed, or has a stopped landing.
+ * - `task_failed`: the turn of its task has failed or changed nothing.
+ * - `unread`: a task or a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is
+ * also the reason if its reviewer has failed, or has given no valid answer.
  * - `findings`: a review has findings that the agent cannot be asked to repair. `findings` of the landing lists them.
  * - `tests_changed`: new code cannot go to the reviewer, because it has removed or skipped tests, passes only without the approved tests,
  * or has changed tests that cannot be run.
- * - `protected_files`: a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
+ * - `protected_files`: a task or a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
  * - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
  * - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
  * - `base_fails`: the base fails without the work. The landing waits.
@@ -4008,14 +4032,14 @@ export interface HistoryToolCall {
  * - `disk_full`: the gateway's disk is full. The landing waits, unless that happened during a repair.
  * - `setup_failed`: the set-up command has failed twice. The landing waits if a server is unreachable, or if the base has the same failure.
  * - `not_run`: the test command could not start, lacks a program, or was killed. The landing waits if the base has the same failure.
- * - `no_tests`: after a repair, the test command succeeds without running a test, although it ran some before.
+ * - `no_tests`: after a task or a repair, the test command succeeds without running a test, although it ran some before.
  * - `flaky`: a test that the work adds has failed, and then passed. Approving the same files accepts that.
- * - `limit`: the rounds or credits are used up.
+ * - `limit`: the rounds, credits or minutes are used up.
  * - `checks`: checks are missing or cancelled for 10 minutes, or make no progress for 6 hours.
  * - `blocked`: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server
  * is unreachable for 6 hours, or if a required review is missing for 7 days.
  */
-export type HoldReason = "unread" | "tests_changed" | "protected_files" | "findings" | "repair_failed" | "changed" | "base_fails" | "timed_out" | "base_moves" | "disk_full" | "setup_failed" | "not_run" | "no_tests" | "flaky" | "limit" | "checks" | "blocked";
+export type HoldReason = "other_tasks" | "task_failed" | "unread" | "tests_changed" | "protected_files" | "findings" | "repair_failed" | "changed" | "base_fails" | "timed_out" | "base_moves" | "disk_full" | "setup_failed" | "not_run" | "no_tests" | "flaky" | "limit" | "checks" | "blocked";
 
 /** Something that acts in a member's name. */
 export interface Holding {
@@ -5298,8 +5322,30 @@ export interface Landing {
   maxRounds: Count;
   sessionId: SessionId;
   repositoryId: RepositoryId;
-  /** First line of the message of its commits. */
+  /** First line of the message of its commits. Until its task is done, that is by default the name of the session. */
   subject: string;
+  /** Prompt of its task. Lists of landings omit it. */
+  task?: Prompt;
+  job?: LandingJob;
+  /** Sessions whose work has to land first. */
+  after?: SessionId[];
+  /** Present with the reason `other_tasks`: the session that `message` names as the cause. It can be a predecessor of one in `after`. */
+  waitsFor?: SessionId;
+  /** Tests and their settings that the work may change. */
+  changesTests?: ChangeableTests[];
+  /** True while the agent has not completed its task. Approving the held landing then approves no files, and lets the agent work. */
+  isTaskDue?: boolean;
+  /** True if the work is approved in advance, and no person has approved its files since. */
+  isApprovedInAdvance?: boolean;
+  /** True if it goes without a reviewer, so that neither a person nor an agent reads its code. */
+  isUnread?: boolean;
+  /** Present once the tests that work approved in advance adds or changes have run without its other changes. */
+  newTests?: {
+    /** False if they pass there, and so do not show that the change works. */
+    failWithoutChange: boolean;
+    /** Number of the tests that fail there. Absent unless the runner names them. */
+    failures?: Count;
+  };
   way: LandingWay;
   /** Branch that gets the work. */
   base: string;
@@ -5314,7 +5360,7 @@ export interface Landing {
     /** The tested files. */
     to: GitObjectId;
   };
-  /** Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that. */
+  /** Present while its task or its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that. */
   unread?: {
     /** The work without the new code, merged with the base. It has markers where the two sides do not explain a resolution. */
     from: GitObjectId;
@@ -5327,19 +5373,19 @@ export interface Landing {
   findings?: LandingFinding[];
   /** The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair. */
   discardId?: DiscardId;
-  /** Agent that reads the new code of its repairs. Absent if a person has to. */
+  /** Agent that reads the new code of its task and its repairs. Absent if a person has to, or with `isUnread`. */
   reviewer?: AgentType;
   /** True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none. */
   lacksFixCommand?: boolean;
   /** Present in reads and lists while it is queued, or has its turn to be tested and merged. */
   queue?: LandingQueue;
-  /** Present while it is waiting: the time at which the gateway tries again, unless the cause ends earlier. */
+  /** Present while it is waiting, except for other tasks: the time at which the gateway tries again, unless the cause ends earlier. */
   retryAt?: Instant;
   /** Page of its pull request. */
   pullRequestUrl?: string;
   /** Number of all its repairs. */
   repairs: Count;
-  /** Tokens and cost of all its repairs, and of their reviews. Absent if the agents have reported none. */
+  /** Tokens and cost of its task, its repairs and their reviews. Absent if the agents have reported none. */
   usage?: TurnUsage;
   /** Its last 100 steps, oldest first. */
   steps: LandingStep[];
@@ -5390,6 +5436,9 @@ export interface LandingFinding {
 /** ID of a landing, assigned by the gateway. */
 export type LandingId = string;
 
+/** Name that groups the landings of one plan: one line, without spaces at its ends. */
+export type LandingJob = string;
+
 /** A page of landings. */
 export interface LandingPage {
   /** Items of this page. */
@@ -5427,7 +5476,8 @@ export interface LandingReview {
 /**
  * State of a landing. The last three are final.
  * - `queued`: it waits for other landings of the same repository and base.
- * - `waiting`: something other than the work prevents it, such as a base whose tests fail. It continues by itself.
+ * - `waiting`: something other than the work prevents it, such as an earlier task or a base whose tests fail. It continues by itself.
+ * - `working`: the session's agent does its task.
  * - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result, alone or together
  * with other landings.
  * - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
@@ -5439,7 +5489,7 @@ export interface LandingReview {
  * - `ready`: the checks of the pull request have passed, and `stopBeforeMerge` leaves it open.
  * - `stopped`: it has ended without a merge.
  */
-export type LandingState = "queued" | "waiting" | "testing" | "reviewing" | "repairing" | "checking" | "merging" | "held" | "landed" | "ready" | "stopped";
+export type LandingState = "queued" | "waiting" | "working" | "testing" | "reviewing" | "repairing" | "checking" | "merging" | "held" | "landed" | "ready" | "stopped";
 
 /** The progress of a landing. */
 export interface LandingStatus {
@@ -5460,7 +5510,7 @@ export interface LandingStep {
   /** Time of the step. */
   at: Instant;
   /** Kind of the step. `flaky` is a failure that did not repeat, and `fixed` a result of the fix command or of a merge with a fork. */
-  kind: "approved" | "rejected" | "passed" | "failed" | "flaky" | "fixed" | "repair" | "review" | "pushed" | "rerun" | "waiting" | "held" | "ended";
+  kind: "approved" | "task" | "rejected" | "passed" | "failed" | "flaky" | "fixed" | "repair" | "review" | "pushed" | "rerun" | "waiting" | "held" | "ended";
   /** Description for people. */
   text: ErrorMessage;
   /** Excerpt of the output of a failed test run or fix command. Lists of landings omit it. */
@@ -6481,14 +6531,44 @@ export interface NewLanding {
    * session between these two trees shows the unread changes.
    */
   confirmUnread?: GitObjectId;
+  /**
+   * Prompt for work that is approved in advance. The agent gets it on the newest commit of the base. All changes of the session then count
+   * as new code that no person has read. It excludes `tree` and `confirmUnread`.
+   */
+  task?: Prompt;
+  /**
+   * Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Each has to be older than this
+   * session, which rules out cycles.
+   */
+  after?: SessionId[];
+  /** Groups it with the other landings of a plan. Three tasks of one job work at a time. */
+  job?: LandingJob;
   /** One of `landingWays` of the session's ways to deliver; by default the first. */
   way?: LandingWay;
   /** Maximum number of the agent's turns, for conflicts, failures and comments together. */
   maxRounds?: number;
-  /** Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price. */
+  /** Credits that its task, its repairs and their reviews may cost together. Fails with `INVALID_MESSAGE` if an agent has no price. */
   maxCost?: CreditAmount;
   /**
-   * Answer to those requests for permission that the session's mode and rules leave open during a repair.
+   * Minutes for which the agent may work in each turn, without waits for a person or a usage limit. By default 120 for work that is approved
+   * in advance, and otherwise unlimited.
+   */
+  maxMinutes?: number;
+  /**
+   * Agent that reads the code that no person has read, which then lands if it finds nothing. By default that of the repository's
+   * `autoReview`. Without either, the session's own agent reads work that is approved in advance, in a new session. The new code of any
+   * other repair then holds the landing.
+   */
+  reviewer?: AgentType;
+  /** Only for work that is approved in advance: if true, no reviewer reads it, and it lands with `isUnread`. All other checks apply. */
+  skipReview?: boolean;
+  /**
+   * Only for work that is approved in advance: existing tests and their settings that it may change or delete. All others have to pass on
+   * the new code as they were. It never permits a change of hooks or CI files.
+   */
+  changesTests?: ChangeableTests[];
+  /**
+   * Answer to those requests for permission that the session's mode and rules leave open during a task or a repair.
    * - `routine`: allows edits of ordinary files in the working tree, the commands of git that only read, and the repository's accepted
    * commands, matched exactly. Anything else waits for a person, including edits of `.git`, hooks, agents' settings, and symlinks that
    * lead out. It acts like `ask` if the landing's approver may not approve requests, or if an agent without a sandbox gets comments of
@@ -6512,11 +6592,6 @@ export interface NewLanding {
    * If the token may not read the access of a commenter, the landing is held once.
    */
   bots?: ReviewerName[];
-  /**
-   * Agent that reads the new code of repairs, which then lands if it finds nothing. Its cost counts towards `maxCost`. By default that of the
-   * repository's `autoReview`. Without either, new code holds the landing.
-   */
-  reviewer?: AgentType;
   /** Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository. */
   commitMessage?: string;
   /** Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit. */

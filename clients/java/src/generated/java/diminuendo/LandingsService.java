@@ -16,7 +16,8 @@ public final class LandingsService {
    * <p>Writing the base at a server also requires {@code credential:manage}, which is checked again at the merge. Fails with {@code CONFLICT} if the files
    * differ from {@code tree}. Fails with {@code INVALID_STATE} if the session has an open landing, no changes or no way to land, or if the way needs
    * a test command that the repository lacks.
-   * <p>Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
+   * <p>With {@code task}, it approves the work in advance. The landing waits for {@code after}, runs the task, and lets a reviewer read all changes.
+   * <p>Guidance during a task or a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
    * not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
    * <p>Landings that wait for the same folder or server are tested together. Each has its own commit in the base, which moves only to a tested one.
    * <p>It waits for a running review of the session. The test of each reproduced finding has to pass on the merge, unless it is dismissed.
@@ -33,7 +34,7 @@ public final class LandingsService {
    * <p>{@code GET /api/v1/landings}. Requires {@code session:read}.
    */
   public LandingPage list(LandingsListParams params, CallOption... options) {
-    return caller.fetch(LandingPage.class, new Call("GET", "/api/v1/landings", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("sessionId", params.sessionId()).query("open", params.open()));
+    return caller.fetch(LandingPage.class, new Call("GET", "/api/v1/landings", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("sessionId", params.sessionId()).query("job", params.job()).query("open", params.open()));
   }
 
   /**
@@ -46,7 +47,7 @@ public final class LandingsService {
 
   /** Iterates over the items of all pages of {@code GET /api/v1/landings}, and loads the pages on demand. */
   public Items<Landing> listAll(LandingsListParams params, CallOption... options) {
-    return new Items<>(caller, Landing.class, () -> new Call("GET", "/api/v1/landings", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("sessionId", params.sessionId()).query("open", params.open()));
+    return new Items<>(caller, Landing.class, () -> new Call("GET", "/api/v1/landings", Call.Mode.PLAIN, options, 200).query("limit", params.limit()).query("cursor", params.cursor()).query("sessionId", params.sessionId()).query("job", params.job()).query("open", params.open()));
   }
 
   /** Iterates over the items of all pages of {@code GET /api/v1/landings}, and loads the pages on demand. */
@@ -65,6 +66,7 @@ public final class LandingsService {
   /**
    * Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
    * Its {@code blocking} findings are dismissed. It requires the same permissions as a new landing.
+   * <p>With {@code isTaskDue}, it approves no files. The agent starts or continues its task, without the sessions of {@code after} that have held it.
    * <p>Fails with {@code INVALID_STATE} unless the landing is held, or if conflicts are resolved only in part.
    * <p><code>POST /api/v1/sessions/{sessionId}/landings/{landingId}/approve</code>. Requires {@code session:write} and {@code session:read}.
    */
@@ -75,7 +77,8 @@ public final class LandingsService {
   /**
    * Rejects the repair of a held landing. The session returns to the work that was approved or pushed last, and the agent tries again with
    * the comment. The limits of rounds and cost begin again. It requires the same permissions as a new landing.
-   * <p>Fails with {@code INVALID_STATE} unless the landing is held after a repair, or if that repair was pushed or a person has edited the files.
+   * <p>With {@code isApprovedInAdvance}, nothing is undone. The agent gets the comment, and continues from the present files.
+   * <p>Fails with {@code INVALID_STATE} unless the landing is held after a task or a repair, or if that repair was pushed or a person has edited the files.
    * <p><code>POST /api/v1/sessions/{sessionId}/landings/{landingId}/reject</code>. Requires {@code session:write} and {@code session:read}.
    */
   public Landing reject(String sessionId, String landingId, LandingRejection body, CallOption... options) {
@@ -95,7 +98,7 @@ public final class LandingsService {
   /**
    * Lets a waiting landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
    * although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
-   * <p>Fails with {@code INVALID_STATE} unless the landing is waiting, or if the repository has no test command that it needs.
+   * <p>Fails with {@code INVALID_STATE} unless the landing is waiting with {@code retryAt}, or if the repository has no test command that it needs.
    * <p><code>POST /api/v1/sessions/{sessionId}/landings/{landingId}/retry</code>. Requires {@code session:write} and {@code session:read}.
    */
   public Landing retry(String sessionId, String landingId, CallOption... options) {
@@ -105,7 +108,7 @@ public final class LandingsService {
   /**
    * Stops a landing. Ends its tests, its repair and the review of that. Changes nothing if it has ended. If the merge was sent already, the state stays {@code merging}
    * until the gateway knows the result, and then becomes {@code landed} or {@code stopped}.
-   * <p>If it is held with an unread repair, the session returns to the work that was approved or pushed last; see {@code discardId}. The repair
+   * <p>If it is held with an unread repair of files that a person has approved, the session returns to the work that was approved or pushed last; see {@code discardId}. The repair
    * stays if it was pushed or a person has edited the files, and {@code message} then has the reason.
    * <p><code>POST /api/v1/sessions/{sessionId}/landings/{landingId}/stop</code>. Requires {@code session:write} and {@code session:read}.
    */

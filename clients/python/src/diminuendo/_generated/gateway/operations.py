@@ -82,6 +82,7 @@ from .types import (
     BranchState,
     BranchUpdateReceipt,
     CatchUpPolicy,
+    ChangeableTests,
     ChangedFile,
     ChangedFilePage,
     CheckName,
@@ -210,6 +211,7 @@ from .types import (
     KeyRotation,
     Landing,
     LandingId,
+    LandingJob,
     LandingPage,
     LandingWay,
     LedgerEntry,
@@ -6181,14 +6183,20 @@ class LandingsOperations:
         idempotency_key: Optional[str] = None,
         tree: Optional[GitObjectId] = None,
         confirm_unread: Optional[GitObjectId] = None,
+        task: Optional[Prompt] = None,
+        after: Optional[Sequence[SessionId]] = None,
+        job: Optional[LandingJob] = None,
         way: Optional[LandingWay] = None,
         max_rounds: Optional[int] = None,
         max_cost: Optional[CreditAmount] = None,
+        max_minutes: Optional[int] = None,
+        reviewer: Optional[AgentType] = None,
+        skip_review: Optional[bool] = None,
+        changes_tests: Optional[Sequence[ChangeableTests]] = None,
         permissions: Optional[Literal["routine", "ask", "allow", "reject"]] = None,
         stop_before_merge: Optional[bool] = None,
         allow_no_checks: Optional[bool] = None,
         bots: Optional[Sequence[ReviewerName]] = None,
-        reviewer: Optional[AgentType] = None,
         commit_message: Optional[str] = None,
         title: Optional[GithubTitle] = None,
         body: Optional[GithubText] = None,
@@ -6202,7 +6210,9 @@ class LandingsOperations:
         differ from `tree`. Fails with `INVALID_STATE` if the session has an open landing, no changes or no way to land, or if the way needs
         a test command that the repository lacks.
 
-        Guidance during a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
+        With `task`, it approves the work in advance. The landing waits for `after`, runs the task, and lets a reviewer read all changes.
+
+        Guidance during a task or a repair and archiving stop it too. It waits through a usage limit. If the work builds on commits of a folder that are
         not pushed, push those before you land at the server. Outside of development mode, the base has to be checked out in the folder.
 
         Landings that wait for the same folder or server are tested together. Each has its own commit in the base, which moves only to a tested one.
@@ -6223,10 +6233,23 @@ class LandingsOperations:
         - confirm_unread: Tree of the working files, to confirm that the caller has read what is left of an earlier landing's repair. Without it, such a session
           fails with `CONFLICT` and a detail for `/body/confirmUnread`: `must be TO to approve the changes since FROM`. A diff or patch of the
           session between these two trees shows the unread changes.
+        - task: Prompt for work that is approved in advance. The agent gets it on the newest commit of the base. All changes of the session then count
+          as new code that no person has read. It excludes `tree` and `confirmUnread`.
+        - after: Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Each has to be older than this
+          session, which rules out cycles.
+        - job: Groups it with the other landings of a plan. Three tasks of one job work at a time.
         - way: One of `landingWays` of the session's ways to deliver; by default the first.
         - max_rounds: Maximum number of the agent's turns, for conflicts, failures and comments together.
-        - max_cost: Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price.
-        - permissions: Answer to those requests for permission that the session's mode and rules leave open during a repair.
+        - max_cost: Credits that its task, its repairs and their reviews may cost together. Fails with `INVALID_MESSAGE` if an agent has no price.
+        - max_minutes: Minutes for which the agent may work in each turn, without waits for a person or a usage limit. By default 120 for work that is approved
+          in advance, and otherwise unlimited.
+        - reviewer: Agent that reads the code that no person has read, which then lands if it finds nothing. By default that of the repository's
+          `autoReview`. Without either, the session's own agent reads work that is approved in advance, in a new session. The new code of any
+          other repair then holds the landing.
+        - skip_review: Only for work that is approved in advance: if true, no reviewer reads it, and it lands with `isUnread`. All other checks apply.
+        - changes_tests: Only for work that is approved in advance: existing tests and their settings that it may change or delete. All others have to pass on
+          the new code as they were. It never permits a change of hooks or CI files.
+        - permissions: Answer to those requests for permission that the session's mode and rules leave open during a task or a repair.
           - `routine`: allows edits of ordinary files in the working tree, the commands of git that only read, and the repository's accepted
           commands, matched exactly. Anything else waits for a person, including edits of `.git`, hooks, agents' settings, and symlinks that
           lead out. It acts like `ask` if the landing's approver may not approve requests, or if an agent without a sandbox gets comments of
@@ -6241,8 +6264,6 @@ class LandingsOperations:
         - bots: Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
 
           If the token may not read the access of a commenter, the landing is held once.
-        - reviewer: Agent that reads the new code of repairs, which then lands if it finds nothing. Its cost counts towards `maxCost`. By default that of the
-          repository's `autoReview`. Without either, new code holds the landing.
         - commit_message: Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository.
         - title: Only for a pull request: its title. By default an open one keeps its texts, and a new one gets those of the commit.
         - body: Only for a pull request: its description in Markdown. Without `commitMessage`, a new one gets a drafted description by default.
@@ -6269,14 +6290,20 @@ class LandingsOperations:
                 {
                     "tree": tree,
                     "confirmUnread": confirm_unread,
+                    "task": task,
+                    "after": after,
+                    "job": job,
                     "way": way,
                     "maxRounds": max_rounds,
                     "maxCost": max_cost,
+                    "maxMinutes": max_minutes,
+                    "reviewer": reviewer,
+                    "skipReview": skip_review,
+                    "changesTests": changes_tests,
                     "permissions": permissions,
                     "stopBeforeMerge": stop_before_merge,
                     "allowNoChecks": allow_no_checks,
                     "bots": bots,
-                    "reviewer": reviewer,
                     "commitMessage": commit_message,
                     "title": title,
                     "body": body,
@@ -6294,6 +6321,7 @@ class LandingsOperations:
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
         session_id: Optional[SessionId] = None,
+        job: Optional[LandingJob] = None,
         open: Optional[bool] = None,
     ) -> LandingPage:
         """Lists landings, newest first.
@@ -6305,6 +6333,7 @@ class LandingsOperations:
         - limit: Maximum number of items to return. A page can contain fewer, even if more pages follow.
         - cursor: The `nextCursor` of the previous page. Omit it to get the first page.
         - session_id: Lists only the landings of this session.
+        - job: Lists only the landings of this job.
         - open: If true, lists only landings that have not ended, including held ones.
         """
         request = Request(
@@ -6316,6 +6345,7 @@ class LandingsOperations:
                     "limit": limit,
                     "cursor": cursor,
                     "sessionId": session_id,
+                    "job": job,
                     "open": open,
                 },
             ),
@@ -6329,6 +6359,7 @@ class LandingsOperations:
         *,
         limit: Optional[int] = None,
         session_id: Optional[SessionId] = None,
+        job: Optional[LandingJob] = None,
         open: Optional[bool] = None,
     ) -> AsyncIterator[Landing]:
         """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
@@ -6340,6 +6371,7 @@ class LandingsOperations:
                 {
                     "limit": limit,
                     "sessionId": session_id,
+                    "job": job,
                     "open": open,
                 },
             ),
@@ -6377,6 +6409,8 @@ class LandingsOperations:
     ) -> Landing:
         """Continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
         Its `blocking` findings are dismissed. It requires the same permissions as a new landing.
+
+        With `isTaskDue`, it approves no files. The agent starts or continues its task, without the sessions of `after` that have held it.
 
         Fails with `INVALID_STATE` unless the landing is held, or if conflicts are resolved only in part.
 
@@ -6426,7 +6460,9 @@ class LandingsOperations:
         """Rejects the repair of a held landing. The session returns to the work that was approved or pushed last, and the agent tries again with
         the comment. The limits of rounds and cost begin again. It requires the same permissions as a new landing.
 
-        Fails with `INVALID_STATE` unless the landing is held after a repair, or if that repair was pushed or a person has edited the files.
+        With `isApprovedInAdvance`, nothing is undone. The agent gets the comment, and continues from the present files.
+
+        Fails with `INVALID_STATE` unless the landing is held after a task or a repair, or if that repair was pushed or a person has edited the files.
 
         `POST /api/v1/sessions/{sessionId}/landings/{landingId}/reject`. Requires `session:write` and `session:read`.
 
@@ -6518,7 +6554,7 @@ class LandingsOperations:
         """Lets a waiting landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
         although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
 
-        Fails with `INVALID_STATE` unless the landing is waiting, or if the repository has no test command that it needs.
+        Fails with `INVALID_STATE` unless the landing is waiting with `retryAt`, or if the repository has no test command that it needs.
 
         `POST /api/v1/sessions/{sessionId}/landings/{landingId}/retry`. Requires `session:write` and `session:read`.
 
@@ -6557,7 +6593,7 @@ class LandingsOperations:
         """Stops a landing. Ends its tests, its repair and the review of that. Changes nothing if it has ended. If the merge was sent already, the state stays `merging`
         until the gateway knows the result, and then becomes `landed` or `stopped`.
 
-        If it is held with an unread repair, the session returns to the work that was approved or pushed last; see `discardId`. The repair
+        If it is held with an unread repair of files that a person has approved, the session returns to the work that was approved or pushed last; see `discardId`. The repair
         stays if it was pushed or a person has edited the files, and `message` then has the reason.
 
         `POST /api/v1/sessions/{sessionId}/landings/{landingId}/stop`. Requires `session:write` and `session:read`.

@@ -628,6 +628,7 @@ LandingId: TypeAlias = str
 LandingState: TypeAlias = Literal[
     "queued",
     "waiting",
+    "working",
     "testing",
     "reviewing",
     "repairing",
@@ -640,7 +641,8 @@ LandingState: TypeAlias = Literal[
 ]
 """State of a landing. The last three are final.
 - `queued`: it waits for other landings of the same repository and base.
-- `waiting`: something other than the work prevents it, such as a base whose tests fail. It continues by itself.
+- `waiting`: something other than the work prevents it, such as an earlier task or a base whose tests fail. It continues by itself.
+- `working`: the session's agent does its task.
 - `testing`: the gateway merges the work with the base, runs the fix command if necessary, and tests the result, alone or together
 with other landings.
 - `reviewing`: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
@@ -654,6 +656,8 @@ with other landings.
 """
 
 HoldReason: TypeAlias = Literal[
+    "other_tasks",
+    "task_failed",
     "unread",
     "tests_changed",
     "protected_files",
@@ -673,12 +677,15 @@ HoldReason: TypeAlias = Literal[
     "blocked",
 ]
 """Reason why a landing is held or waiting.
-- `unread`: a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also
-the reason if its reviewer has failed, or has given no valid answer.
+- `other_tasks`: it waits for a session of `after`, or because three tasks of its job are working. It is held while such a session is
+deleted, is archived without having landed, or has a stopped landing.
+- `task_failed`: the turn of its task has failed or changed nothing.
+- `unread`: a task or a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is
+also the reason if its reviewer has failed, or has given no valid answer.
 - `findings`: a review has findings that the agent cannot be asked to repair. `findings` of the landing lists them.
 - `tests_changed`: new code cannot go to the reviewer, because it has removed or skipped tests, passes only without the approved tests,
 or has changed tests that cannot be run.
-- `protected_files`: a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
+- `protected_files`: a task or a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
 - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
 - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
 - `base_fails`: the base fails without the work. The landing waits.
@@ -687,9 +694,9 @@ or has changed tests that cannot be run.
 - `disk_full`: the gateway's disk is full. The landing waits, unless that happened during a repair.
 - `setup_failed`: the set-up command has failed twice. The landing waits if a server is unreachable, or if the base has the same failure.
 - `not_run`: the test command could not start, lacks a program, or was killed. The landing waits if the base has the same failure.
-- `no_tests`: after a repair, the test command succeeds without running a test, although it ran some before.
+- `no_tests`: after a task or a repair, the test command succeeds without running a test, although it ran some before.
 - `flaky`: a test that the work adds has failed, and then passed. Approving the same files accepts that.
-- `limit`: the rounds or credits are used up.
+- `limit`: the rounds, credits or minutes are used up.
 - `checks`: checks are missing or cancelled for 10 minutes, or make no progress for 6 hours.
 - `blocked`: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server
 is unreachable for 6 hours, or if a required review is missing for 7 days.
@@ -4213,6 +4220,9 @@ LandingWay: TypeAlias = Literal[
 - `pull_request`: it opens or updates a pull request, and merges that.
 """
 
+ChangeableTests: TypeAlias = str
+"""A path, or a pattern as in `.gitignore`, for tests or their settings."""
+
 ReviewerName: TypeAlias = str
 """Name of an account at the server of a repository, or `ORGANIZATION/TEAM`."""
 
@@ -4238,7 +4248,22 @@ class AutomationLanding(TypedDict):
     maxRounds: NotRequired[int]
     """Maximum number of the agent's turns, for conflicts, failures and comments together."""
     maxCost: NotRequired[CreditAmount]
-    """Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price."""
+    """Credits that its task, its repairs and their reviews may cost together. Fails with `INVALID_MESSAGE` if an agent has no price."""
+    maxMinutes: NotRequired[int]
+    """Minutes for which the agent may work in each turn, without waits for a person or a usage limit. By default 120 for work that is approved
+    in advance, and otherwise unlimited.
+    """
+    reviewer: NotRequired[AgentType]
+    """Agent that reads the code that no person has read, which then lands if it finds nothing. By default that of the repository's
+    `autoReview`. Without either, the session's own agent reads work that is approved in advance, in a new session. The new code of any
+    other repair then holds the landing.
+    """
+    skipReview: NotRequired[bool]
+    """Only for work that is approved in advance: if true, no reviewer reads it, and it lands with `isUnread`. All other checks apply."""
+    changesTests: NotRequired[list[ChangeableTests]]
+    """Only for work that is approved in advance: existing tests and their settings that it may change or delete. All others have to pass on
+    the new code as they were. It never permits a change of hooks or CI files.
+    """
     stopBeforeMerge: NotRequired[bool]
     """Only for a pull request: if true, it stays open once its checks have passed.
 
@@ -7597,6 +7622,10 @@ class KeyRotation(TypedDict):
     """Up to 100 of the unreadable secrets."""
 
 
+LandingJob: TypeAlias = str
+"""Name that groups the landings of one plan: one line, without spaces at its ends."""
+
+
 class LandingFinding(TypedDict):
     """A finding of a review, and its effect on a landing."""
 
@@ -7640,6 +7669,7 @@ class LandingStep(TypedDict):
     """Time of the step."""
     kind: Literal[
         "approved",
+        "task",
         "rejected",
         "passed",
         "failed",
@@ -7676,7 +7706,24 @@ class Landing(TypedDict):
     sessionId: SessionId
     repositoryId: RepositoryId
     subject: str
-    """First line of the message of its commits."""
+    """First line of the message of its commits. Until its task is done, that is by default the name of the session."""
+    task: NotRequired[Prompt]
+    """Prompt of its task. Lists of landings omit it."""
+    job: NotRequired[LandingJob]
+    after: NotRequired[list[SessionId]]
+    """Sessions whose work has to land first."""
+    waitsFor: NotRequired[SessionId]
+    """Present with the reason `other_tasks`: the session that `message` names as the cause. It can be a predecessor of one in `after`."""
+    changesTests: NotRequired[list[ChangeableTests]]
+    """Tests and their settings that the work may change."""
+    isTaskDue: NotRequired[bool]
+    """True while the agent has not completed its task. Approving the held landing then approves no files, and lets the agent work."""
+    isApprovedInAdvance: NotRequired[bool]
+    """True if the work is approved in advance, and no person has approved its files since."""
+    isUnread: NotRequired[bool]
+    """True if it goes without a reviewer, so that neither a person nor an agent reads its code."""
+    newTests: NotRequired[dict[str, Any]]
+    """Present once the tests that work approved in advance adds or changes have run without its other changes."""
     way: LandingWay
     base: str
     """Branch that gets the work."""
@@ -7687,25 +7734,25 @@ class Landing(TypedDict):
     repaired: NotRequired[dict[str, Any]]
     """Present if it has landed with repairs since the last approval: the trees without and with them, for a diff or patch of the session."""
     unread: NotRequired[dict[str, Any]]
-    """Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that."""
+    """Present while its task or its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that."""
     findings: NotRequired[list[LandingFinding]]
     """The findings of the session's reviews that concern it, without dismissed ones. Absent if there are none."""
     discardId: NotRequired[DiscardId]
     """The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair."""
     reviewer: NotRequired[AgentType]
-    """Agent that reads the new code of its repairs. Absent if a person has to."""
+    """Agent that reads the new code of its task and its repairs. Absent if a person has to, or with `isUnread`."""
     lacksFixCommand: NotRequired[bool]
     """True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none."""
     queue: NotRequired[LandingQueue]
     """Present in reads and lists while it is queued, or has its turn to be tested and merged."""
     retryAt: NotRequired[Instant]
-    """Present while it is waiting: the time at which the gateway tries again, unless the cause ends earlier."""
+    """Present while it is waiting, except for other tasks: the time at which the gateway tries again, unless the cause ends earlier."""
     pullRequestUrl: NotRequired[str]
     """Page of its pull request."""
     repairs: Count
     """Number of all its repairs."""
     usage: NotRequired[TurnUsage]
-    """Tokens and cost of all its repairs, and of their reviews. Absent if the agents have reported none."""
+    """Tokens and cost of its task, its repairs and their reviews. Absent if the agents have reported none."""
     steps: list[LandingStep]
     """Its last 100 steps, oldest first."""
     approvedBy: UserId
@@ -8543,14 +8590,39 @@ class NewLanding(TypedDict):
     fails with `CONFLICT` and a detail for `/body/confirmUnread`: `must be TO to approve the changes since FROM`. A diff or patch of the
     session between these two trees shows the unread changes.
     """
+    task: NotRequired[Prompt]
+    """Prompt for work that is approved in advance. The agent gets it on the newest commit of the base. All changes of the session then count
+    as new code that no person has read. It excludes `tree` and `confirmUnread`.
+    """
+    after: NotRequired[list[SessionId]]
+    """Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Each has to be older than this
+    session, which rules out cycles.
+    """
+    job: NotRequired[LandingJob]
+    """Groups it with the other landings of a plan. Three tasks of one job work at a time."""
     way: NotRequired[LandingWay]
     """One of `landingWays` of the session's ways to deliver; by default the first."""
     maxRounds: NotRequired[int]
     """Maximum number of the agent's turns, for conflicts, failures and comments together."""
     maxCost: NotRequired[CreditAmount]
-    """Credits that these turns may cost together. Fails with `INVALID_MESSAGE` if the agent has no price."""
+    """Credits that its task, its repairs and their reviews may cost together. Fails with `INVALID_MESSAGE` if an agent has no price."""
+    maxMinutes: NotRequired[int]
+    """Minutes for which the agent may work in each turn, without waits for a person or a usage limit. By default 120 for work that is approved
+    in advance, and otherwise unlimited.
+    """
+    reviewer: NotRequired[AgentType]
+    """Agent that reads the code that no person has read, which then lands if it finds nothing. By default that of the repository's
+    `autoReview`. Without either, the session's own agent reads work that is approved in advance, in a new session. The new code of any
+    other repair then holds the landing.
+    """
+    skipReview: NotRequired[bool]
+    """Only for work that is approved in advance: if true, no reviewer reads it, and it lands with `isUnread`. All other checks apply."""
+    changesTests: NotRequired[list[ChangeableTests]]
+    """Only for work that is approved in advance: existing tests and their settings that it may change or delete. All others have to pass on
+    the new code as they were. It never permits a change of hooks or CI files.
+    """
     permissions: NotRequired[Literal["routine", "ask", "allow", "reject"]]
-    """Answer to those requests for permission that the session's mode and rules leave open during a repair.
+    """Answer to those requests for permission that the session's mode and rules leave open during a task or a repair.
     - `routine`: allows edits of ordinary files in the working tree, the commands of git that only read, and the repository's accepted
     commands, matched exactly. Anything else waits for a person, including edits of `.git`, hooks, agents' settings, and symlinks that
     lead out. It acts like `ask` if the landing's approver may not approve requests, or if an agent without a sandbox gets comments of
@@ -8570,10 +8642,6 @@ class NewLanding(TypedDict):
     """Only for a pull request: accounts whose comments the agent gets, in addition to those of people with write access.
 
     If the token may not read the access of a commenter, the landing is held once.
-    """
-    reviewer: NotRequired[AgentType]
-    """Agent that reads the new code of repairs, which then lands if it finds nothing. Its cost counts towards `maxCost`. By default that of the
-    repository's `autoReview`. Without either, new code holds the landing.
     """
     commitMessage: NotRequired[str]
     """Message of the commits. By default the gateway drafts one without asking the agent, in the style of the repository."""

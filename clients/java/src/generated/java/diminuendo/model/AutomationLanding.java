@@ -24,7 +24,15 @@ import java.util.Objects;
  * <li>{@code pull_request}: it opens or updates a pull request, and merges that.
  * </ul> See {@link LandingWay}.
  * @param maxRounds Maximum number of the agent's turns, for conflicts, failures and comments together. Default: {@code 3}. Optional.
- * @param maxCost Credits that these turns may cost together. Fails with {@code INVALID_MESSAGE} if the agent has no price. Optional.
+ * @param maxCost Credits that its task, its repairs and their reviews may cost together. Fails with {@code INVALID_MESSAGE} if an agent has no price. Optional.
+ * @param maxMinutes Minutes for which the agent may work in each turn, without waits for a person or a usage limit. By default 120 for work that is approved
+ * in advance, and otherwise unlimited. Optional.
+ * @param reviewer Agent that reads the code that no person has read, which then lands if it finds nothing. By default that of the repository's
+ * {@code autoReview}. Without either, the session's own agent reads work that is approved in advance, in a new session. The new code of any
+ * other repair then holds the landing. Optional.
+ * @param skipReview Only for work that is approved in advance: if true, no reviewer reads it, and it lands with {@code isUnread}. All other checks apply. Optional.
+ * @param changesTests Only for work that is approved in advance: existing tests and their settings that it may change or delete. All others have to pass on
+ * the new code as they were. It never permits a change of hooks or CI files. Optional.
  * @param stopBeforeMerge Only for a pull request: if true, it stays open once its checks have passed.
  * <p>Such a landing does not need {@code credential:manage}.
  * <p>Default: {@code false}. Optional.
@@ -36,6 +44,10 @@ public record AutomationLanding(
     String way,
     Long maxRounds,
     String maxCost,
+    Long maxMinutes,
+    String reviewer,
+    Boolean skipReview,
+    List<String> changesTests,
     Boolean stopBeforeMerge,
     Boolean allowNoChecks,
     List<String> bots) {
@@ -45,6 +57,10 @@ public record AutomationLanding(
     private String way;
     private Long maxRounds;
     private String maxCost;
+    private Long maxMinutes;
+    private String reviewer;
+    private Boolean skipReview;
+    private List<String> changesTests;
     private Boolean stopBeforeMerge;
     private Boolean allowNoChecks;
     private List<String> bots;
@@ -62,8 +78,26 @@ public record AutomationLanding(
     public Builder way(String value) { this.way = value; return this; }
     /** Maximum number of the agent's turns, for conflicts, failures and comments together. Default: {@code 3}. Optional. */
     public Builder maxRounds(long value) { this.maxRounds = value; return this; }
-    /** Credits that these turns may cost together. Fails with {@code INVALID_MESSAGE} if the agent has no price. Optional. */
+    /** Credits that its task, its repairs and their reviews may cost together. Fails with {@code INVALID_MESSAGE} if an agent has no price. Optional. */
     public Builder maxCost(String value) { this.maxCost = value; return this; }
+    /**
+     * Minutes for which the agent may work in each turn, without waits for a person or a usage limit. By default 120 for work that is approved
+     * in advance, and otherwise unlimited. Optional.
+     */
+    public Builder maxMinutes(long value) { this.maxMinutes = value; return this; }
+    /**
+     * Agent that reads the code that no person has read, which then lands if it finds nothing. By default that of the repository's
+     * {@code autoReview}. Without either, the session's own agent reads work that is approved in advance, in a new session. The new code of any
+     * other repair then holds the landing. Optional.
+     */
+    public Builder reviewer(String value) { this.reviewer = value; return this; }
+    /** Only for work that is approved in advance: if true, no reviewer reads it, and it lands with {@code isUnread}. All other checks apply. Optional. */
+    public Builder skipReview(boolean value) { this.skipReview = value; return this; }
+    /**
+     * Only for work that is approved in advance: existing tests and their settings that it may change or delete. All others have to pass on
+     * the new code as they were. It never permits a change of hooks or CI files. Optional.
+     */
+    public Builder changesTests(List<String> value) { this.changesTests = value; return this; }
     /**
      * Only for a pull request: if true, it stays open once its checks have passed.
      * <p>Such a landing does not need {@code credential:manage}.
@@ -78,6 +112,6 @@ public record AutomationLanding(
      */
     public Builder bots(List<String> value) { this.bots = value; return this; }
 
-    public AutomationLanding build() { return new AutomationLanding(Objects.requireNonNull(way, "way is required"), maxRounds, maxCost, stopBeforeMerge, allowNoChecks, bots); }
+    public AutomationLanding build() { return new AutomationLanding(Objects.requireNonNull(way, "way is required"), maxRounds, maxCost, maxMinutes, reviewer, skipReview, changesTests, stopBeforeMerge, allowNoChecks, bots); }
   }
 }

@@ -5,10 +5,12 @@ package diminuendo.model;
 /**
  * Reason why a landing is held or waiting.
  * <ul>
- * <li>{@code unread}: a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also the reason if its reviewer has failed, or has given no valid answer.
+ * <li>{@code other_tasks}: it waits for a session of {@code after}, or because three tasks of its job are working. It is held while such a session is deleted, is archived without having landed, or has a stopped landing.
+ * <li>{@code task_failed}: the turn of its task has failed or changed nothing.
+ * <li>{@code unread}: a task or a repair has new code, which neither the approved work nor the base explains, and which nobody has read. That is also the reason if its reviewer has failed, or has given no valid answer.
  * <li>{@code findings}: a review has findings that the agent cannot be asked to repair. {@code findings} of the landing lists them.
  * <li>{@code tests_changed}: new code cannot go to the reviewer, because it has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
- * <li>{@code protected_files}: a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
+ * <li>{@code protected_files}: a task or a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
  * <li>{@code repair_failed}: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
  * <li>{@code changed}: code has changed for a comment, or somebody else has pushed or edited files.
  * <li>{@code base_fails}: the base fails without the work. The landing waits.
@@ -17,14 +19,16 @@ package diminuendo.model;
  * <li>{@code disk_full}: the gateway's disk is full. The landing waits, unless that happened during a repair.
  * <li>{@code setup_failed}: the set-up command has failed twice. The landing waits if a server is unreachable, or if the base has the same failure.
  * <li>{@code not_run}: the test command could not start, lacks a program, or was killed. The landing waits if the base has the same failure.
- * <li>{@code no_tests}: after a repair, the test command succeeds without running a test, although it ran some before.
+ * <li>{@code no_tests}: after a task or a repair, the test command succeeds without running a test, although it ran some before.
  * <li>{@code flaky}: a test that the work adds has failed, and then passed. Approving the same files accepts that.
- * <li>{@code limit}: the rounds or credits are used up.
+ * <li>{@code limit}: the rounds, credits or minutes are used up.
  * <li>{@code checks}: checks are missing or cancelled for 10 minutes, or make no progress for 6 hours.
  * <li>{@code blocked}: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server is unreachable for 6 hours, or if a required review is missing for 7 days.
  * </ul>
  */
 public final class HoldReason {
+  public static final String OTHER_TASKS = "other_tasks";
+  public static final String TASK_FAILED = "task_failed";
   public static final String UNREAD = "unread";
   public static final String TESTS_CHANGED = "tests_changed";
   public static final String PROTECTED_FILES = "protected_files";

@@ -8,7 +8,8 @@ package diminuendo.model;
  * @param state State of a landing. The last three are final.
  * <ul>
  * <li>{@code queued}: it waits for other landings of the same repository and base.
- * <li>{@code waiting}: something other than the work prevents it, such as a base whose tests fail. It continues by itself.
+ * <li>{@code waiting}: something other than the work prevents it, such as an earlier task or a base whose tests fail. It continues by itself.
+ * <li>{@code working}: the session's agent does its task.
  * <li>{@code testing}: the gateway merges the work with the base, runs the fix command if necessary, and tests the result, alone or together with other landings.
  * <li>{@code reviewing}: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
  * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.
@@ -49,7 +50,8 @@ public record LandingStatus(
      * State of a landing. The last three are final.
      * <ul>
      * <li>{@code queued}: it waits for other landings of the same repository and base.
-     * <li>{@code waiting}: something other than the work prevents it, such as a base whose tests fail. It continues by itself.
+     * <li>{@code waiting}: something other than the work prevents it, such as an earlier task or a base whose tests fail. It continues by itself.
+     * <li>{@code working}: the session's agent does its task.
      * <li>{@code testing}: the gateway merges the work with the base, runs the fix command if necessary, and tests the result, alone or together with other landings.
      * <li>{@code reviewing}: it waits for a review of its session, or its reviewer reads new code. It does not block other landings meanwhile.
      * <li>{@code repairing}: the session's agent resolves conflicts, or works on failures and comments.

@@ -3,7 +3,7 @@
 package diminuendo.model;
 
 /**
- * Present while its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that.
+ * Present while its task or its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that.
  * @param from The work without the new code, merged with the base. It has markers where the two sides do not explain a resolution.
  * @param to The same files with the new code.
  * @param tree Tree of the working files that have this code, for the approval. If the session has other files, somebody has edited them since.

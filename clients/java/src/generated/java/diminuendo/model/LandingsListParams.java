@@ -7,12 +7,14 @@ package diminuendo.model;
  * @param limit Maximum number of items to return. A page can contain fewer, even if more pages follow. Default: {@code 50}. Optional.
  * @param cursor The {@code nextCursor} of the previous page. Omit it to get the first page. Optional.
  * @param sessionId Lists only the landings of this session. Optional.
+ * @param job Lists only the landings of this job. Optional.
  * @param open If true, lists only landings that have not ended, including held ones. Default: {@code false}. Optional.
  */
 public record LandingsListParams(
     Long limit,
     String cursor,
     String sessionId,
+    String job,
     Boolean open) {
   public static Builder builder() { return new Builder(); }
 
@@ -20,6 +22,7 @@ public record LandingsListParams(
     private Long limit;
     private String cursor;
     private String sessionId;
+    private String job;
     private Boolean open;
 
     private Builder() {}
@@ -30,9 +33,11 @@ public record LandingsListParams(
     public Builder cursor(String value) { this.cursor = value; return this; }
     /** Lists only the landings of this session. Optional. */
     public Builder sessionId(String value) { this.sessionId = value; return this; }
+    /** Lists only the landings of this job. Optional. */
+    public Builder job(String value) { this.job = value; return this; }
     /** If true, lists only landings that have not ended, including held ones. Default: {@code false}. Optional. */
     public Builder open(boolean value) { this.open = value; return this; }
 
-    public LandingsListParams build() { return new LandingsListParams(limit, cursor, sessionId, open); }
+    public LandingsListParams build() { return new LandingsListParams(limit, cursor, sessionId, job, open); }
   }
 }
