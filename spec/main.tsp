@@ -79,6 +79,7 @@ import "./rest/comparisons.tsp";
 import "./rest/reviews.tsp";
 import "./rest/session-tests.tsp";
 import "./rest/landings.tsp";
+import "./rest/task-plans.tsp";
 import "./rest/files.tsp";
 import "./rest/uploads.tsp";
 import "./rest/agents.tsp";

@@ -13,6 +13,10 @@ test.each<[Partial<Landing>, string]>([
   [{ repairs: 1, steps: steps("repair", "flaky", "passed") }, "1 repair: <repair> <flaky>"],
   [{ state: "repairing", repairs: 1, message: "Tests\nfail.", steps: steps("repair") }, "Tests fail."],
   [{ state: "held", repairs: 2, message: "A test is gone.", steps: steps("repair", "held") }, "After 2 repairs: A test is gone."],
+  [{ steps: steps("passed"), newTests: { failWithoutChange: true, failures: 3 } }, "3 new tests fail without it."],
+  [{ newTests: { failWithoutChange: false }, isUnread: true }, "Its new tests also pass without it. Nobody has read it."],
+  [{ findings: [{ effect: "fixed" }, { effect: "listed" }] as never }, "1 finding fixed. 1 finding is unchecked."],
+  [{ state: "working", isUnread: true, isTaskDue: true }, ""],
 ])("the detail of %j is %j", (fields, expected) => {
   expect(landingDetail(landing(fields))).toBe(expected);
 });
@@ -58,4 +62,19 @@ test("the summary counts each outcome, and adds up the costs by unit", () => {
     "2 of 8 landed, 1 after repairs. 1 is ready to merge. 2 are held. 1 is waiting. 1 is in progress. 1 was stopped. Repairs cost 0.25 USD, 0.3 credits.",
   );
   expect(landingSummary([landing({ usage: tokens })])).toBe("1 of 1 landed.");
+});
+
+test("the summary of a job names unread work, the total cost, and the tasks behind a held one", () => {
+  const waiting = (sessionId: string, ...after: string[]) => ({ sessionId, state: "waiting", reason: "other_tasks", after }) as const;
+  const all: Partial<Landing>[] = [
+    { sessionId: "a", isApprovedInAdvance: true, isUnread: true, usage: { ...tokens, credits: "2" } },
+    { sessionId: "b", state: "held" },
+    { sessionId: "c", state: "working" },
+    waiting("d", "c", "b"),
+    waiting("e", "d"),
+    waiting("f", "a", "c"),
+  ];
+  expect(landingSummary(all.map(landing))).toBe(
+    "1 of 6 landed, 1 unread. 1 is held. 2 wait behind a held task. 1 is waiting. 1 is in progress. Total cost: 2 credits.",
+  );
 });

@@ -17,16 +17,48 @@ export function landingStep({ state, round, maxRounds }: LandingStatus): string 
   return state === "repairing" ? `repair ${round} of ${maxRounds}` : state;
 }
 
-/** Returns the sentences beside the step: its reason or warning, the repairs, and a flaky test. May be empty. Pure. */
-export function landingDetail({ state, message, repairs, steps, findings = [] }: Landing): string {
+/** Returns the sentences beside the step: its reason or warning, the repairs, a flaky test, and what was checked. May be empty. Pure. */
+export function landingDetail(landing: Landing): string {
+  const { state, message, repairs, steps, findings = [], isUnread, isTaskDue } = landing;
   const last = (wanted: string) => steps.findLast(({ kind }) => kind === wanted)?.text;
   const count = counted(repairs, "repair");
   // A message can end with a command or with the agent's words, so the count comes first.
   const repaired = message === undefined ? `${count}: ${last("repair") ?? ""}` : `After ${count}: ${message}`;
   const detail = [repairs > 0 && state !== "repairing" ? repaired : message, last("flaky")].filter(Boolean).join(" ");
-  const result = detail || (state === "landed" || state === "ready" ? (last("passed") ?? "") : "");
-  const unchecked = findings.filter(({ effect }) => effect === "listed").length;
-  return `${result} ${unchecked === 0 ? "" : `${counted(unchecked, "finding is", "findings are")} unchecked.`}`.replace(/\s+/g, " ").trim();
+  const isDone = state === "landed" || state === "ready";
+  const having = (wanted: LandingFinding["effect"]) => findings.filter(({ effect }) => effect === wanted).length;
+  const [unchecked, fixed] = [having("listed"), having("fixed")];
+  const checks = [isDone && newTestsText(landing), isDone && fixed > 0 && `${counted(fixed, "finding")} fixed.`].filter(Boolean).join(" ");
+  return [
+    detail || (isDone && checks === "" && last("passed")),
+    checks,
+    unchecked > 0 && `${counted(unchecked, "finding is", "findings are")} unchecked.`,
+    isUnread && !isTaskDue && state !== "stopped" && "Nobody has read it.",
+  ]
+    .filter(Boolean)
+    .join(" ")
+    .replace(/\s+/g, " ")
+    .trim();
+}
+
+function newTestsText({ newTests }: Landing): string {
+  if (newTests === undefined) return "";
+  if (!newTests.failWithoutChange) return "Its new tests also pass without it.";
+  return `${newTests.failures ? counted(newTests.failures, "new test fails", "new tests fail") : "Its new tests fail"} without it.`;
+}
+
+/** Returns the latest landing of each session. Pure. @param landings newest first, as the gateway lists them */
+export function latestLandings(landings: readonly Landing[]): Landing[] {
+  return landings.filter((each) => each === landings.find(({ sessionId }) => sessionId === each.sessionId));
+}
+
+/** Whether a landing waits for a task that is held, directly or through others. Pure. @param all the latest landings that are known */
+export function isBehindHold({ state, reason, after = [], waitsFor }: Landing, all: readonly Landing[]): boolean {
+  if (state !== "waiting" || reason !== "other_tasks") return false;
+  const earlier = all.filter(({ sessionId }) => after.includes(sessionId));
+  return [...earlier, ...all.filter(({ sessionId }) => sessionId === waitsFor)].some(
+    (each) => each.state === "held" || (earlier.includes(each) && isBehindHold(each, all)),
+  );
 }
 
 /**
@@ -66,20 +98,26 @@ export function landingFinding({ path, line, effect, claim }: LandingFinding): s
   return `${path}${line === undefined ? "" : `:${line}`} (${EFFECTS[effect] ?? effect}): ${claim}`;
 }
 
-/** Says how many landings have landed, were repaired and wait, and what their repairs have cost. Pure. */
+/** Says how many landings have landed, are unread, were repaired and wait, and what they have cost. Pure. */
 export function landingSummary(landings: readonly Landing[]): string {
   const having = (...states: LandingState[]) => landings.filter(({ state }) => states.includes(state));
   const sentence = ({ length }: readonly Landing[], one: string, many: string) => length > 0 && `${counted(length, one, many)}.`;
   const repaired = having("landed").filter(({ repairs }) => repairs > 0).length;
+  const unread = having("landed").filter(({ isUnread }) => isUnread).length;
+  const { behind = [], other = [] } = Object.groupBy(having("waiting"), (each) => (isBehindHold(each, landings) ? "behind" : "other"));
+  const hasTasks = landings.some(
+    ({ isApprovedInAdvance, job, steps }) => isApprovedInAdvance || job || steps.some(({ kind }) => kind === "task"),
+  );
   const cost = costOf(landings);
   return [
-    `${having("landed").length} of ${landings.length} landed${repaired > 0 ? `, ${repaired} after repairs` : ""}.`,
+    `${having("landed").length} of ${landings.length} landed${repaired > 0 ? `, ${repaired} after repairs` : ""}${unread > 0 ? `, ${unread} unread` : ""}.`,
     sentence(having("ready"), "is ready to merge", "are ready to merge"),
     sentence(having("held"), "is held", "are held"),
-    sentence(having("waiting"), "is waiting", "are waiting"),
-    sentence(having("queued", "testing", "reviewing", "repairing", "checking", "merging"), "is in progress", "are in progress"),
+    sentence(behind, "waits behind a held task", "wait behind a held task"),
+    sentence(other, "is waiting", "are waiting"),
+    sentence(having("working", "queued", "testing", "reviewing", "repairing", "checking", "merging"), "is in progress", "are in progress"),
     sentence(having("stopped"), "was stopped", "were stopped"),
-    cost && `Repairs cost ${cost}.`,
+    cost && (hasTasks ? `Total cost: ${cost}.` : `Repairs cost ${cost}.`),
   ]
     .filter(Boolean)
     .join(" ");

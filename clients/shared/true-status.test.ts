@@ -26,6 +26,8 @@ test.each<[Partial<Session>, Partial<SessionActivity>, string]>([
   [landing("repairing"), until("2026-03-12T23:21:00Z"), "paused: waits until 00:21"],
   [{ ...landing("held"), failure }, {}, "held: has a held landing"],
   [landing("waiting"), {}, "paused: landing: waiting"],
+  [landing("working"), {}, "running: Working"],
+  [{ landing: { ...landing("waiting").landing, reason: "other_tasks" } }, {}, "paused: waits for other tasks"],
   [landing("stopped"), {}, "idle: "],
 ])("%j with %j is %s", (fields, activity, expected) => {
   const session = { status: "ready", updatedAt: "2026-03-12T20:00:00Z", ...fields } as Session;

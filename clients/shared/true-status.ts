@@ -32,6 +32,8 @@ export function trueStatus(activity: SessionActivity, timeZone?: string): TrueSt
   // A newer gateway may have further reasons.
   if (pause !== undefined) return { kind: "held", text: HELD[pause.reason] ?? "is paused" };
   if (landing?.state === "held") return { kind: "held", text: "has a held landing" };
+  if (landing?.state === "working") return { kind: "running", text: "Working" };
+  if (landing?.reason === "other_tasks") return { kind: "paused", text: "waits for other tasks" };
   if (landing !== undefined && isOpenLanding(landing))
     return { kind: landing.state === "waiting" ? "paused" : "reviewing", text: `landing: ${landingStep(landing)}` };
   if (queuedTurns > 0) return { kind: "running", text: "Working" };

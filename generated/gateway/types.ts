@@ -12053,6 +12053,27 @@ export interface TakeoverReceiver {
   count: Count;
 }
 
+/** A job that is split into tasks. Clients start a session and a landing for each task. */
+export interface TaskPlan {
+  /** Short name of the whole job, in one line. */
+  name: string;
+  /** The tasks of the job. */
+  tasks: {
+    /** Name of the task in one line, unique in the plan. It becomes the name of its session. */
+    name: string;
+    /** Everything that the task's agent is told: the goal of the job, and what this task has to do. */
+    prompt: string;
+    /** Names of the tasks that have to land before this one starts. */
+    after: string[];
+    /** Paths of the existing test files that the task may change or delete. New tests need no entry. */
+    changesTests?: string[];
+    /** Type of another agent for this task. Absent unless the user has asked for one. */
+    agent?: string;
+    /** Name or ID of another registered repository for this task. Absent unless the user has asked for one. */
+    repository?: string;
+  }[];
+}
+
 /** Number of a TCP port. */
 export type TcpPort = number;
 

@@ -40,6 +40,9 @@ const METHODS = "spec/acp/*.tsp";
 const ERRORS = "spec/common/errors.tsp";
 /** The model of exported archives. Its validators are large, and only imports load them. */
 const ARCHIVE = "Archive";
+
+/** Clients check this type, so its validator has its own small file. */
+const PLAN = "TaskPlan";
 /** Name of the server in generated comments. */
 const WORDING = { server: "gateway" };
 
@@ -89,8 +92,9 @@ export async function emitGateway(
   );
   await addValidators("body-validators", bodySchemas(protocol));
   await addValidators("parameter-validators", parameterSchemas(protocol), true);
-  const configuration = protocol.published.filter((name) => name !== ARCHIVE);
+  const configuration = protocol.published.filter((name) => name !== ARCHIVE && name !== PLAN);
   await addValidators("config-validators", schemasOf(protocol, configuration), false, true);
+  await addValidators("plan-validators", schemasOf(protocol, [PLAN]));
   await addValidators("archive-validators", schemasOf(protocol, [ARCHIVE, ...fieldTypeNames(protocol.$defs[ARCHIVE])]), false, true);
   await addValidators(
     "method-validators",
