@@ -7317,8 +7317,8 @@ type NewLanding struct {
 	// Prompt for work that is approved in advance. The agent gets it on the newest commit of the base. All changes of the session then count
 	// as new code that no person has read. It excludes `tree` and `confirmUnread`.
 	Task *string `json:"task,omitzero"`
-	// Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Each has to be older than this
-	// session, which rules out cycles.
+	// Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Fails with `INVALID_MESSAGE`
+	// if the caller cannot read one, or if one waits for this session.
 	After []string `json:"after,omitzero"`
 	// Groups it with the other landings of a plan. Three tasks of one job work at a time.
 	Job *string `json:"job,omitzero"`

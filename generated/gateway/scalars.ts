@@ -158,6 +158,8 @@ export const SCALARS = {
   LandingId: { pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$" },
   /** Name that groups the landings of one plan: one line, without spaces at its ends. */
   LandingJob: { pattern: "^\\S(.*\\S)?$", minLength: 1, maxLength: 200 },
+  /** Prompt for work that is approved in advance. */
+  LandingTask: { minLength: 1, maxLength: 50000 },
   /** Name of a limit of a subscription, as its agent reports it. */
   LimitName: { maxLength: 100 },
   /** Name of a label or a state in Linear. */

@@ -6329,6 +6329,8 @@ export interface JournalData {
   "landing.waiting": LandingEntry;
   /** Somebody has asked a waiting landing to run its tests again. */
   "landing.retried": LandingEntry;
+  /** A landing that was held for other tasks continues by itself, because they are landing again. */
+  "landing.resumed": LandingEntry;
   /** A held landing was approved again. */
   "landing.approved": LandingEntry;
   /** The repair of a held landing was rejected, and the agent tries again. */
@@ -6664,7 +6666,7 @@ export interface Landing {
   /** First line of the message of its commits. Until its task is done, that is by default the name of the session. */
   subject: string;
   /** Prompt of its task. Lists of landings omit it. */
-  task?: Prompt;
+  task?: LandingTask;
   job?: LandingJob;
   /** Sessions whose work has to land first. */
   after?: SessionId[];
@@ -6855,6 +6857,9 @@ export interface LandingStep {
   /** Excerpt of the output of a failed test run or fix command. Lists of landings omit it. */
   output?: string;
 }
+
+/** Prompt for work that is approved in advance. */
+export type LandingTask = string;
 
 /** A landing of this session was started or has changed. */
 export interface LandingUpdated {
@@ -7896,10 +7901,10 @@ export interface NewLanding {
    * Prompt for work that is approved in advance. The agent gets it on the newest commit of the base. All changes of the session then count
    * as new code that no person has read. It excludes `tree` and `confirmUnread`.
    */
-  task?: Prompt;
+  task?: LandingTask;
   /**
-   * Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Each has to be older than this
-   * session, which rules out cycles.
+   * Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Fails with `INVALID_MESSAGE`
+   * if the caller cannot read one, or if one waits for this session.
    */
   after?: SessionId[];
   /** Groups it with the other landings of a plan. Three tasks of one job work at a time. */

@@ -9,7 +9,7 @@ import { DIRECTORY_TABLES } from "../identity/people/directory/directory-migrati
 import { UNVERIFIED_EMAIL_COLUMN } from "../identity/people/members/members-migration.ts";
 import { COMPARISON_TABLES } from "../repositories/comparisons/comparisons-migration.ts";
 import { GITHUB_SESSIONS } from "../repositories/github-sessions-migration.ts";
-import { LANDING_TABLES, TEST_RESULT_TABLE } from "../repositories/landings/landings-migration.ts";
+import { LANDING_JOB_COLUMN, LANDING_TABLES, TEST_RESULT_TABLE } from "../repositories/landings/landings-migration.ts";
 import { PERMISSION_RULE_TABLE } from "../repositories/permission-rules/permission-rules-migration.ts";
 import { SESSION_PUSHES_TABLE } from "../repositories/remotes/session-pushes-migration.ts";
 import {
@@ -76,6 +76,7 @@ export const MIGRATIONS = orderMigrations([
   STATUS_TABLES,
   TENANT_TABLES,
   TEST_RESULT_TABLE,
+  LANDING_JOB_COLUMN,
   UNNEEDED_FILTERS_COLUMN,
   FIX_COMMAND_COLUMN,
   TRANSFER_TABLES,

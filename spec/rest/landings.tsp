@@ -11,6 +11,11 @@ namespace Diminuendo;
 @pattern("^\\S(.*\\S)?$")
 scalar LandingJob extends string;
 
+/** Prompt for work that is approved in advance. */
+@minLength(1)
+@maxLength(50000)
+scalar LandingTask extends string;
+
 /** A path, or a pattern as in `.gitignore`, for tests or their settings. */
 @minLength(1)
 @maxLength(500)
@@ -232,11 +237,11 @@ model NewLanding {
    * Prompt for work that is approved in advance. The agent gets it on the newest commit of the base. All changes of the session then count
    * as new code that no person has read. It excludes `tree` and `confirmUnread`.
    */
-  task?: Prompt;
+  task?: LandingTask;
 
   /**
-   * Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Each has to be older than this
-   * session, which rules out cycles.
+   * Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Fails with `INVALID_MESSAGE`
+   * if the caller cannot read one, or if one waits for this session.
    */
   @maxItems(20)
   after?: SessionId[];
@@ -318,7 +323,7 @@ model Landing {
   subject: string;
 
   /** Prompt of its task. Lists of landings omit it. */
-  task?: Prompt;
+  task?: LandingTask;
 
   job?: LandingJob;
 
@@ -462,6 +467,10 @@ model LandingEntries {
   /** Somebody has asked a waiting landing to run its tests again. */
   @withoutContent
   `landing.retried`: LandingEntry;
+
+  /** A landing that was held for other tasks continues by itself, because they are landing again. */
+  @withoutContent
+  `landing.resumed`: LandingEntry;
 
   /** A held landing was approved again. */
   @withoutContent

@@ -13,7 +13,7 @@ import { firstStatistics } from "./tables/first-statistics.ts";
 import { GITHUB_SESSIONS } from "./tables/github-sessions.ts";
 import { IMPORT_TIME_COLUMN } from "./tables/import-time.ts";
 import { KEY_FILE_TABLE } from "./tables/key-files.ts";
-import { LANDING_TABLES, TEST_RESULT_TABLE } from "./tables/landings.ts";
+import { LANDING_JOB_COLUMN, LANDING_TABLES, TEST_RESULT_TABLE } from "./tables/landings.ts";
 import { MIRROR_TABLES } from "./tables/mirrors.ts";
 import { NAME_INDEX_TABLES } from "./tables/name-index.ts";
 import { PERMISSION_RULE_TABLE } from "./tables/permission-rules.ts";
@@ -67,7 +67,7 @@ export const MIGRATIONS: readonly string[] = [
     "\n",
   ),
   [TRUST_COLUMNS, STATUS_TABLES, LANDING_TABLES].join("\n"),
-  [IMPORT_TIME_COLUMN, PROJECT_COLUMN, UNNEEDED_FILTERS_COLUMN, FIX_COMMAND_COLUMN, TEST_RESULT_TABLE].join("\n"),
+  [IMPORT_TIME_COLUMN, PROJECT_COLUMN, UNNEEDED_FILTERS_COLUMN, FIX_COMMAND_COLUMN, TEST_RESULT_TABLE, LANDING_JOB_COLUMN].join("\n"),
   // A step of its own, because gateways that write sessions without a `source` must reject the database.
   GITHUB_SESSIONS,
 ];

@@ -111,6 +111,7 @@ export class JournalWatch {
       case "landing.landed":
       case "landing.ready":
       case "landing.retried":
+      case "landing.resumed":
       case "landing.approved":
       case "landing.rejected":
       case "landing.reviewer_chosen":

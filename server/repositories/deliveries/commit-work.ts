@@ -32,6 +32,13 @@ export function needsReview(cause: string, advice = "Review the changes of the s
   return new GatewayError("INVALID_STATE", safeMessage(`${cause} ${advice}`));
 }
 
+export function notPushed(): GatewayError {
+  return needsReview(
+    "The work builds on commits of the folder that are not pushed.",
+    "Push those first, or review what would be published.",
+  );
+}
+
 /** Rejects work without a review if it would arrive in part. @param absent see `absentPaths` @throws GatewayError INVALID_STATE */
 export function expectNoneAbsent(absent: readonly string[]): void {
   if (absent.length === 0) return;
@@ -65,11 +72,7 @@ export async function commitWork({ diffs, commits }: CommitWorkParts, call: Sess
   if (isCommitted && headTree === from) return null;
   const isSeen = async ([newest]: readonly CommitSummary[]) =>
     approved === undefined ? reviewed !== undefined : isAncestor(store.git, newest?.commit ?? approved, approved);
-  if (isPublished && unpushed !== undefined && !(await isSeen(unpushed.commits)))
-    throw needsReview(
-      "The work builds on commits of the folder that are not pushed.",
-      "Push those first, or review what would be published.",
-    );
+  if (isPublished && unpushed !== undefined && !(await isSeen(unpushed.commits))) throw notPushed();
   if (isCommitted) return head;
   const body = { ...fields, tree, omitPersonal: true };
   const { commit, expectedTree } = (await commits.create({ sessionId: session.record.id, body }, call)).body;

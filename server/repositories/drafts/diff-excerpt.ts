@@ -28,22 +28,32 @@ const POINTER = /^[-+](Subproject commit |oid sha256:)/m;
 
 type Trees = Pick<Diff, "store" | "base" | "from"> & { readonly checkpoint: { readonly tree: string } };
 
-/** Returns the patch with every change between two trees; null if a model cannot or must not read one of them. @throws GitError */
-export async function wholeDiff(git: Git, from: string, to: string, files: readonly ChangedFile[]): Promise<string | null> {
+/**
+ * Returns the patch with every change, except in files that are marked as generated; null if a model cannot or must not read one of them.
+ *
+ * @param excerpts the maximum length, as a multiple of that of an excerpt
+ * @throws GitError
+ */
+export async function wholeDiff(git: Git, from: string, to: string, files: readonly ChangedFile[], excerpts = 1): Promise<string | null> {
   const isHidden = ({ binary, path, oldPath = path }: ChangedFile) => binary || SECRET.test(path) || SECRET.test(oldPath);
-  const lines = files.reduce((sum, { additions, deletions }) => sum + additions + deletions, 0);
-  if (files.some(isHidden) || lines > MAX_FILE_LINES) return null;
-  const patch = await patchOf(git, from, to, []);
-  if (patch.length > EXCERPT_UNITS) return null;
+  const written = files.filter(({ generated }) => !generated);
+  const lines = written.reduce((sum, { additions, deletions }) => sum + additions + deletions, 0);
+  if (files.some(isHidden) || lines > MAX_FILE_LINES * excerpts) return null;
+  if (written.length === 0) return "";
+  const patch = await patchOf(git, from, to, written.length === files.length ? [] : pathsOf(written));
+  if (patch.length > EXCERPT_UNITS * excerpts) return null;
   const text = decodeLines(patch);
   return /^Binary files /m.test(text) || POINTER.test(text) || redactSecrets(text) !== text ? null : text;
 }
 
 /** Returns a patch of some files that fits into a prompt. @throws GitError */
 export async function diffExcerpt({ store: { git }, base, from, checkpoint }: Trees, files: readonly ChangedFile[]): Promise<string> {
-  const readable = readableFiles(await markGenerated(git, base, files));
-  const paths = readable.flatMap(({ path, oldPath }) => (oldPath === undefined ? path : [path, oldPath]));
+  const paths = pathsOf(readableFiles(await markGenerated(git, base, files)));
   return paths.length === 0 ? "" : sharedExcerpt(await patchOf(git, from, checkpoint.tree, paths));
+}
+
+function pathsOf(files: readonly ChangedFile[]): string[] {
+  return files.flatMap(({ path, oldPath }) => (oldPath === undefined ? path : [path, oldPath]));
 }
 
 /** @param paths empty for all files */

@@ -1,5 +1,17 @@
 import type { HoldReason, LandingFinding, LandingStep, TurnUsage } from "../../../generated/gateway/types.ts";
-import type { Approval, Candidate, DelayReason, Entry, FailedBase, Offer, Repair, Unread, Work } from "./stored-landing.ts";
+import type {
+  Approval,
+  Candidate,
+  DelayReason,
+  Entry,
+  FailedBase,
+  LandedWork,
+  Offer,
+  Repair,
+  StoredLanding,
+  Unread,
+  Work,
+} from "./stored-landing.ts";
 
 export type Note = Omit<LandingStep, "at">;
 
@@ -10,6 +22,7 @@ interface Facts {
   readonly findings?: readonly LandingFinding[];
   /** The files that the work changes. */
   readonly paths?: readonly string[] | undefined;
+  readonly newTests?: StoredLanding["newTests"];
   /** Usage of a review that has ended with the event. */
   readonly addedUsage?: TurnUsage | undefined;
 }
@@ -25,6 +38,22 @@ export type LandingEvent = Facts &
         readonly discardId?: string | undefined;
       }
     | { readonly type: "retried"; readonly settings: Pick<Approval, "tests" | "fixCommand"> }
+    | {
+        readonly type: "tasks_checked";
+        /** The sessions that have not landed yet, and those of the same repository that have landed since the last check. */
+        readonly awaited: readonly string[];
+        readonly needed: readonly LandedWork[];
+        /** Absent if the landing may continue. */
+        readonly obstacle?: Obstacle | undefined;
+      }
+    | { readonly type: "base_lacks"; readonly sessionId: string; readonly message: string }
+    | {
+        readonly type: "worked";
+        readonly work: Work;
+        /** The commit of the base on which the work builds, and its tree. */
+        readonly base: Pick<Work, "head" | "files">;
+        readonly texts: Pick<StoredLanding["options"], "commitMessage" | "body">;
+      }
     | { readonly type: "admitted" }
     | { readonly type: "placed"; readonly isBatched: boolean; readonly message: string | undefined }
     | { readonly type: "offered"; readonly offer: Offer }
@@ -74,6 +103,14 @@ export type LandingEvent = Facts &
     | { readonly type: "stop_requested"; readonly message: string; readonly stopsTurn: boolean; readonly discardId?: string | undefined }
     | { readonly type: "abandoned"; readonly message: string }
   );
+
+/** The reason why a landing cannot leave the phase `await_tasks`. */
+export interface Obstacle {
+  readonly message: string;
+  readonly sessionId?: string;
+  /** Whether it needs a person. */
+  readonly holds?: true;
+}
 
 /** The time after which an unchanged wait becomes a hold. */
 export interface WaitLimit {

@@ -8,6 +8,7 @@ import { DEFAULT_WAIT, delay, enter, hold, isSameDelay, needsLane, note, restart
 import { testingMessage } from "./landing-queue.ts";
 import {
   type Approval,
+  authorOfNewCode,
   candidateOf,
   clearedOf,
   type Phase,
@@ -18,14 +19,18 @@ import {
   targetOf,
   type Work,
 } from "./stored-landing.ts";
+import { awaitBase, endWork, followTasks, forgetObstacle } from "./tasks/task-phases.ts";
 
-const WORKING: readonly Phase[] = ["await_review", "wait", "review", "prepare", "fix", "test", "repair", "push", "watch", "merge"];
+const WORKING: readonly Phase[] = ["work", "await_review", "wait", "review", "prepare", "fix", "test", "repair", "push", "watch", "merge"];
 
 /** The phases in which an event has an effect. Those that are not listed apply in all of `WORKING`. */
 const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
   approved: ["held"],
   rejected: ["held"],
   retried: ["wait"],
+  tasks_checked: ["await_tasks", "held"],
+  base_lacks: ["work", "prepare"],
+  worked: ["work"],
   admitted: ["queue"],
   placed: ["queue"],
   offered: ["queue"],
@@ -44,9 +49,9 @@ const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
   fixed: ["fix", "prepare"],
   tests_passed: ["test"],
   needs_repair: ["review", "test", "watch"],
-  repair_paused: ["repair"],
-  spent: ["repair", "stopped"],
-  counted: ["repair", "stopped"],
+  repair_paused: ["work", "repair"],
+  spent: ["work", "repair", "stopped"],
+  counted: ["work", "repair", "stopped"],
   repaired: ["repair"],
   pushed: ["push"],
   checks_restarted: ["watch"],
@@ -54,14 +59,15 @@ const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
   checks_changed: ["merge"],
   base_moved: ["watch", "merge"],
   sending: ["merge"],
-  stop_requested: [...WORKING, "queue", "held"],
+  stop_requested: [...WORKING, "await_tasks", "queue", "held"],
 };
 
 /** Number of tested merges that others may make outdated before the landing reports it. */
 const MAX_MOVES = 3;
 const MAX_REJECTIONS = 5;
 
-type NewLanding = Pick<StoredLanding, "id" | "sessionId" | "repositoryId" | "way" | "base" | "options" | "approval">;
+type NewLanding = Pick<StoredLanding, "id" | "sessionId" | "repositoryId" | "way" | "base" | "options" | "approval"> &
+  Pick<StoredLanding, "automationId" | "needsDraft" | "earlierPullRequest">;
 
 export function beginLanding(fields: NewLanding, now: number): StoredLanding {
   const { approval } = fields;
@@ -77,7 +83,7 @@ export function beginLanding(fields: NewLanding, now: number): StoredLanding {
     steps: [],
   };
   return advance(
-    { ...fields, ...empty, work: approval, phase: "held", createdAt: now, updatedAt: now },
+    { ...fields, ...empty, awaited: fields.options.after, work: approval, phase: "held", createdAt: now, updatedAt: now },
     { type: "approved", approval },
     now,
   );
@@ -89,13 +95,14 @@ export function advance(before: StoredLanding, event: LandingEvent, now: number)
   const landing = { ...structuredClone(before), updatedAt: now };
   if (event.type !== "delayed" || !isSameDelay(before, event)) for (const each of event.notes ?? []) note(landing, each);
   if (event.paths !== undefined) landing.paths = event.paths;
+  if (event.newTests !== undefined) landing.newTests = event.newTests;
   if (event.findings !== undefined) landing.findings = event.findings;
   if (event.addedUsage !== undefined) landing.usage = landing.usage ? addUsage(landing.usage, event.addedUsage) : event.addedUsage;
   apply(landing, event);
   return landing;
 }
 
-/** Returns the millionths of a credit that all repairs and their reviews may cost together. */
+/** Returns the millionths of a credit that its task, its repairs and their reviews may cost together. */
 export function costLimit({ options: { maxCost }, earlierCost }: StoredLanding): number {
   return maxCost === undefined ? Number.POSITIVE_INFINITY : earlierCost + toMicros(maxCost);
 }
@@ -112,6 +119,15 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       Object.assign(landing, { approval: { ...landing.approval, ...event.settings }, testedTree: undefined });
       note(landing, { kind: "rerun", text: "The tests run again on request." });
       askAgain(landing);
+      break;
+    case "tasks_checked":
+      followTasks(landing, event);
+      break;
+    case "base_lacks":
+      awaitBase(landing, event);
+      break;
+    case "worked":
+      endWork(landing, event);
       break;
     case "placed":
       Object.assign(landing, { isBatched: event.isBatched, message: event.message && safeMessage(event.message) });
@@ -147,10 +163,11 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       enter(landing, "prepare");
       break;
     case "prepared":
-      Object.assign(landing, { candidate: event.candidate, needsTurn: false });
+      Object.assign(landing, { candidate: event.candidate, needsTurn: false, needed: undefined });
       if (event.conflicts.length > 0) resolveConflicts(landing, event);
       else if (event.candidate.unread === undefined) clearWork(landing);
-      else if (landing.approval.fixCommand === undefined) proceed(landing);
+      // The reviewer of work that is approved in advance also reads the output of the fix command.
+      else if (landing.approval.fixCommand === undefined || landing.approval.isInAdvance) proceed(landing);
       else enter(landing, "fix", `Running ${landing.approval.fixCommand}`);
       break;
     case "fixed":
@@ -184,11 +201,13 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
     case "repair_paused":
       if (event.message !== undefined) landing.waiting = undefined;
       landing.isPaused = event.message !== undefined;
-      landing.message = safeMessage(event.message ?? landing.repair?.summary ?? "");
+      landing.message = safeMessage(event.message ?? landing.repair?.summary ?? "") || undefined;
+      landing.waitsFor = undefined;
       break;
     case "spent":
       landing.usage = event.usage;
       if (landing.repair !== undefined) landing.repair.hasRun = true;
+      if (landing.isTaskDue) landing.hasWorked = true;
       if (event.answer?.trim()) landing.answer = safeMessage(event.answer).replace(/\s+/g, " ");
       break;
     case "counted":
@@ -239,23 +258,41 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
 }
 
 function approve(landing: StoredLanding, approval: Approval): void {
-  const { head, checkpoint, files } = approval;
+  const { head, checkpoint, files, isInAdvance } = approval;
+  forgetObstacle(landing);
+  if (isInAdvance) {
+    Object.assign(landing, { approval, isTaskDue: true });
+    resume(landing, { kind: "approved", text: "The work is approved in advance." });
+    return;
+  }
+  // A person has read the work, and so expects to read its repairs.
+  delete landing.options.skipReview;
   landing.acceptsFlaky = head === landing.work.head && (landing.reason === "flaky" || landing.acceptsFlaky === true);
   Object.assign(landing, { approval, failedChecks: [], rejections: undefined, forComments: undefined, discardId: undefined });
-  resume(landing, { head, checkpoint, files }, { kind: "approved", text: `Commit ${head.slice(0, 10)} is approved.` });
+  settle(landing, { head, checkpoint, files });
+  resume(landing, { kind: "approved", text: `Commit ${head.slice(0, 10)} is approved.` });
 }
 
 /** The agent gets the comment, so it has to work for the person who has written that. */
 function reject(landing: StoredLanding, { requester, comment, discardId }: LandingEvent & { type: "rejected" }): void {
   const rejections = [...(landing.rejections ?? []), comment].slice(-MAX_REJECTIONS);
   Object.assign(landing, { approval: { ...landing.approval, requester }, rejections, discardId });
-  if (landing.forComments !== undefined) landing.forComments.isDue = true;
-  resume(landing, settledOf(landing), { kind: "rejected", text: `The repair is rejected: ${comment}` });
+  if (landing.approval.isInAdvance) landing.isTaskDue = true;
+  else {
+    if (landing.forComments !== undefined) landing.forComments.isDue = true;
+    settle(landing, settledOf(landing));
+  }
+  resume(landing, { kind: "rejected", text: `${authorOfNewCode(landing)} is rejected: ${comment}` });
 }
 
-/** Begins again from work that has nothing unread, with the full rounds and cost limit. */
-function resume(landing: StoredLanding, work: Work, decision: Note): void {
-  Object.assign(landing, { work, settled: work, cleared: work.head, round: 0, earlierCost: costOf(landing.usage) });
+/** Continues from work that has nothing unread. */
+function settle(landing: StoredLanding, work: Work): void {
+  Object.assign(landing, { work, settled: work, cleared: work.head });
+}
+
+/** Begins again with the full rounds and cost limit. */
+function resume(landing: StoredLanding, decision: Note): void {
+  Object.assign(landing, { round: 0, earlierCost: costOf(landing.usage) });
   landing.testedTree = undefined;
   landing.answer = undefined;
   landing.candidate = undefined;
@@ -288,7 +325,7 @@ function meetObstacle(landing: StoredLanding, { reason, message }: LandingEvent 
     restart(landing);
     return;
   }
-  if (repair !== undefined && !repair.hasRun) landing.repairs--;
+  if (phase === "repair" && !repair?.hasRun) landing.repairs--;
   // A set-up rejects a lock file that is outdated.
   if (phase === "test" && reason === "setup_failed") fixFirst(landing, { reason, message });
   else hold(landing, reason, message);
@@ -328,7 +365,7 @@ function proceed(landing: StoredLanding): void {
   const isPushed = pushed?.commit === work.head && pushed.result !== "outdated";
   if (approval.tests.command !== null && testedTree !== targetOf(landing))
     enter(landing, "test", testingMessage(landing, members.length + 1));
-  else if (unread !== undefined && landing.options.reviewer !== undefined) beginReview(landing);
+  else if (unread !== undefined && (landing.options.reviewer !== undefined || landing.options.skipReview)) beginReview(landing);
   else if (unread !== undefined)
     hold(landing, "unread", `The repair has changes that nobody has read, in ${abbreviatedPaths(unread.paths)}.`);
   else if (!isCleared(landing)) restart(landing);
@@ -342,12 +379,15 @@ function proceed(landing: StoredLanding): void {
 /** The reviewer works for the person who has chosen it. */
 function chooseReviewer(landing: StoredLanding, { reviewer, requester }: LandingEvent & { type: "reviewer_chosen" }): void {
   Object.assign(landing, { options: { ...landing.options, reviewer }, approval: { ...landing.approval, requester } });
+  delete landing.options.skipReview;
   note(landing, { kind: "review", text: `${reviewer} is chosen to read the new code.` });
   restart(landing);
 }
 
 function beginReview(landing: StoredLanding): void {
-  if (costOf(landing.usage) >= costLimit(landing)) hold(landing, "limit", "The cost limit is reached, so nobody has read the new code.");
+  if (landing.options.skipReview) enter(landing, "review", "The gateway checks that the existing tests pass as they were.");
+  else if (costOf(landing.usage) >= costLimit(landing))
+    hold(landing, "limit", "The cost limit is reached, so nobody has read the new code.");
   else enter(landing, "review", "A reviewer reads the new code.");
 }
 
@@ -389,7 +429,7 @@ function withoutFix(landing: StoredLanding, next: Postponed): void {
 function endFix(landing: StoredLanding, { work, isCleared, unread }: LandingEvent & { type: "fixed" }): void {
   if (work !== undefined) {
     landing.work = work;
-    if (isCleared) landing.cleared = work.head;
+    if (isCleared && !landing.approval.isInAdvance) landing.cleared = work.head;
     candidateOf(landing).unread = undefined;
     restart(landing);
   } else if (landing.postponed !== undefined) withoutFix(landing, landing.postponed);

@@ -36,7 +36,8 @@ export function enter(landing: StoredLanding, wanted: Phase, text?: string): voi
     message,
     step: landing.step + 1,
     isSent: false,
-    reason: undefined,
+    reason: phase === "await_tasks" ? "other_tasks" : undefined,
+    waitsFor: undefined,
     waiting: undefined,
     repair: undefined,
     postponed: undefined,
@@ -55,7 +56,8 @@ export function enter(landing: StoredLanding, wanted: Phase, text?: string): voi
 
 /** Continues with the newest commit of the base. */
 export function restart(landing: StoredLanding): void {
-  enter(landing, needsLane(landing) && !landing.hasLane ? "queue" : "prepare");
+  if (landing.isTaskDue || landing.awaited?.length) enter(landing, "await_tasks");
+  else enter(landing, needsLane(landing) && !landing.hasLane ? "queue" : "prepare");
 }
 
 /** A pull request takes the lane to begin its turn, and after its checks unless the host has a merge queue. */
@@ -90,7 +92,7 @@ export function isSameDelay({ delay: last }: StoredLanding, { reason, base }: De
 }
 
 export function hold(landing: StoredLanding, reason: HoldReason, message: string): void {
-  const answer = reason === "repair_failed" || reason === "limit" ? landing.answer : undefined;
+  const answer = ["repair_failed", "task_failed", "limit"].includes(reason) ? landing.answer : undefined;
   enter(landing, "held", answer === undefined ? message : `${truncate(message, MAX_CAUSE)}${QUOTE_OPENING}${answer}`);
   if (landing.phase === "held") landing.reason = reason;
 }

@@ -106,7 +106,7 @@ function mayHelp(landing: StoredLanding, queue: Queue): boolean {
 }
 
 function isActive({ phase, isPaused }: StoredLanding): boolean {
-  return !isPaused && phase !== "held" && phase !== "wait" && phase !== "await_review";
+  return !isPaused && !["await_tasks", "work", "held", "wait", "await_review"].includes(phase);
 }
 
 function shareFile(one: StoredLanding, other: StoredLanding): boolean {

@@ -12,7 +12,7 @@ import { omitUndefined } from "../../core/util/objects.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import type { LandingEvent } from "./landing-events.ts";
 import { advance } from "./landing-machine.ts";
-import { hasEnded, queueOf, type StoredLanding, statusOf } from "./stored-landing.ts";
+import { hasEnded, type Phase, queueOf, type StoredLanding, statusOf } from "./stored-landing.ts";
 import { doubtFailure } from "./test-memory.ts";
 
 export interface LandingKey {
@@ -35,6 +35,11 @@ export interface AdmitInput {
   readonly causeId?: string;
 }
 
+export interface ReleaseInput {
+  /** Set if the job only adds the next check. */
+  readonly isTimer?: true;
+}
+
 /** The request that causes a change. */
 export interface Cause {
   readonly actor: Actor;
@@ -50,6 +55,8 @@ export const TEST_JOB: JobType<StepInput> = "landing.test";
 export const FIX_JOB: JobType<StepInput> = "landing.fix";
 /** Gives a free lane to the next landing, and updates the others of the queue. */
 export const ADMIT_JOB: JobType<AdmitInput> = "landing.admit";
+/** Checks all landings of the tenant that wait for other tasks. */
+export const RELEASE_JOB: JobType<ReleaseInput> = "landing.release";
 /** Appends `landing.updated`, and updates `landing` of the session. */
 export const ANNOUNCE_JOB: JobType<{ sessionId: string; landing: LandingStatus }> = "landing.announce";
 
@@ -75,39 +82,44 @@ export class LandingStore {
   }
 
   async latest(tenantId: string, sessionId: string): Promise<StoredLanding | null> {
-    const sql = "SELECT document FROM landings WHERE session_id = ? ORDER BY number DESC LIMIT 1";
-    const [row] = await this.#query<{ document: string }>(tenantId, sql, [sessionId]);
-    return row === undefined ? null : (JSON.parse(row.document) as StoredLanding);
+    return (await this.#select(tenantId, "session_id = ? ORDER BY number DESC LIMIT 1", [sessionId]))[0] ?? null;
   }
 
   /** Lists the landings whose sessions a member can see, newest first. */
   async list(
     { tenantId, userId }: Person,
-    { sessionId, open }: { readonly sessionId?: string; readonly open: boolean },
+    { sessionId, job, open }: { readonly sessionId?: string; readonly job?: string; readonly open: boolean },
     before: number,
     limit: number,
   ): Promise<(StoredLanding & { number: number })[]> {
-    const conditions = [...(sessionId === undefined ? [] : ["session_id = ?"]), ...(open ? ["queue IS NOT NULL"] : []), "number < ?"];
+    const filters = omitUndefined({ "session_id = ?": sessionId, "job = ?": job });
+    const conditions = [...Object.keys(filters), ...(open ? ["queue IS NOT NULL"] : []), "number < ?"];
     // @reads sessions: a page must not have gaps where sessions are private.
     const sql = `SELECT number, document FROM landings WHERE ${conditions.join(" AND ")}
       AND (SELECT ${IS_VISIBLE} FROM sessions WHERE sessions.id = session_id) ORDER BY number DESC LIMIT ?`;
-    const params = [...(sessionId === undefined ? [] : [sessionId]), before, userId, userId, limit];
+    const params = [...Object.values(filters), before, userId, userId, limit];
     const rows = await this.#query<{ number: number; document: string }>(tenantId, sql, params);
     return rows.map(({ number, document }) => ({ ...(JSON.parse(document) as StoredLanding), number }));
   }
 
   /** Lists the open landings that a member has approved last. */
   async approvedBy(tenantId: string, userId: string): Promise<StoredLanding[]> {
-    const rows = await this.#query<{ document: string }>(tenantId, "SELECT document FROM landings WHERE queue IS NOT NULL", []);
-    return rows.map(({ document }) => JSON.parse(document) as StoredLanding).filter(({ approval }) => approval.requester.userId === userId);
+    return (await this.#select(tenantId, "queue IS NOT NULL", [])).filter(({ approval }) => approval.requester.userId === userId);
+  }
+
+  /** Lists the landings of a job, oldest first. */
+  ofJob(tenantId: string, job: string): Promise<StoredLanding[]> {
+    return this.#select(tenantId, "job = ? ORDER BY number", [job]);
+  }
+
+  /** Lists the landings that wait for other tasks, do their own, or are held, oldest first. */
+  beforeQueue(tenantId: string): Promise<StoredLanding[]> {
+    return this.#select(tenantId, "queue IS NOT NULL AND phase IN ('await_tasks', 'work', 'held') ORDER BY number", []);
   }
 
   /** Lists the open landings of a queue, oldest first. */
-  async queue(tenantId: string, queue: string): Promise<StoredLanding[]> {
-    const rows = await this.#query<{ document: string }>(tenantId, "SELECT document FROM landings WHERE queue = ? ORDER BY number", [
-      queue,
-    ]);
-    return rows.map(({ document }) => JSON.parse(document) as StoredLanding);
+  queue(tenantId: string, queue: string): Promise<StoredLanding[]> {
+    return this.#select(tenantId, "queue = ? ORDER BY number", [queue]);
   }
 
   /** Returns the IDs of those sessions in a queue that a member can see. */
@@ -118,8 +130,9 @@ export class LandingStore {
   }
 
   async insert(tenantId: string, landing: StoredLanding, cause: Cause): Promise<void> {
-    const sql = "INSERT INTO landings (queue, phase, has_lane, step, document, id, session_id, version) VALUES (?, ?, ?, ?, ?, ?, ?, 1)";
-    const insert = { sql, params: [...valuesOf(landing), landing.sessionId] };
+    const sql =
+      "INSERT INTO landings (queue, phase, has_lane, step, document, id, session_id, job, version) VALUES (?, ?, ?, ?, ?, ?, ?, ?, 1)";
+    const insert = { sql, params: [...valuesOf(landing), landing.sessionId, landing.options.job ?? null] };
     await this.#context.storage.transact({ kind: "registry", tenantId }, [insert, ...consequences(null, landing, cause)]);
   }
 
@@ -148,6 +161,11 @@ export class LandingStore {
     return { landing: JSON.parse(row.document) as StoredLanding, version: row.version };
   }
 
+  async #select(tenantId: string, condition: string, params: SqlValue[]): Promise<StoredLanding[]> {
+    const rows = await this.#query<{ document: string }>(tenantId, `SELECT document FROM landings WHERE ${condition}`, params);
+    return rows.map(({ document }) => JSON.parse(document) as StoredLanding);
+  }
+
   #query<Row>(tenantId: string, sql: string, params: SqlValue[]): Promise<Row[]> {
     return this.#context.storage.query<Row>({ kind: "registry", tenantId }, sql, params);
   }
@@ -156,6 +174,11 @@ export class LandingStore {
 /** Only these jobs hand out the lane of a queue, and they run one after the other. */
 export function admitNext(queue: string, causeId?: string): Statement[] {
   return addJob({ type: ADMIT_JOB, input: omitUndefined({ queue, causeId }), lane: `landings/${queue}` });
+}
+
+/** These jobs run one after the other, so that no job gets more working tasks than it may. */
+export function releaseTasks(): Statement[] {
+  return addJob({ type: RELEASE_JOB, input: {}, lane: "landings/tasks" });
 }
 
 function valuesOf(landing: StoredLanding): SqlValue[] {
@@ -171,9 +194,11 @@ function consequences(before: StoredLanding | null, after: StoredLanding, { acto
   if (!isDeepStrictEqual(landing, before && statusOf(before))) {
     statements.push(...addJob({ type: ANNOUNCE_JOB, input: { sessionId, landing }, lane: `landings/${sessionId}` }));
   }
-  if (isNewStep && !["queue", "held", "ready"].includes(phase))
+  if (isNewStep && !["await_tasks", "queue", "held", "ready"].includes(phase))
     statements.push(...addJob({ ...job, input: { landingId, sessionId, step, queue } }));
   if (!isNewStep && after.stop !== undefined && before?.stop === undefined) statements.push(runJobNow(job));
+  const concernsTasks = (each: Phase) => hasEnded(each) || ["await_tasks", "work", "held"].includes(each);
+  if (isNewStep && (before === null || [before.phase, phase].some(concernsTasks))) statements.push(...releaseTasks());
   return [...statements, ...(before === null ? admitNext(queue) : queueConsequences(before, after, event))];
 }
 
@@ -196,7 +221,8 @@ function queueConsequences(before: StoredLanding, after: StoredLanding, event: L
 function entriesOf(before: StoredLanding | null, after: StoredLanding, actor: Actor, event: LandingEvent | undefined): Statement[] {
   const { id: landingId, sessionId, phase, reason, approval } = after;
   const isResult = phase === "held" || phase === "landed" || phase === "ready" || phase === "stopped";
-  const decision = event === undefined ? "created" : DECISIONS.find((each) => each === event.type);
+  const isResumed = before?.phase === "held" && event?.type === "tasks_checked";
+  const decision = event === undefined ? "created" : isResumed ? "resumed" : DECISIONS.find((each) => each === event.type);
   const name = isResult ? phase : phase === "wait" && after.delay?.count === 0 ? "waiting" : decision;
   if (name === undefined) return [];
   const type = `landing.${name}` as const;

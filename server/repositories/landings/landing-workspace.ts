@@ -99,6 +99,14 @@ export class LandingWorkspace {
     throw new GatewayError("INVALID_STATE", safeMessage(`Conflict markers are left in ${abbreviatedPaths(marked)}. ${advice}`));
   }
 
+  /** A plain draft follows the conventions of the repository, and costs no turn. Only its title describes the whole work. */
+  async draft(call: SessionCall): Promise<{ commitMessage: string; body?: string }> {
+    const { id: sessionId, pullRequest } = this.#session.record;
+    const { body: draft } = await this.#parts.drafts.create({ sessionId, body: { plain: true } }, call);
+    const needsBody = this.#target.way === "pull_request" && pullRequest?.state !== "open" && this.#target.options.body === undefined;
+    return { commitMessage: draft.source === "agent" ? draft.message : draft.title, ...(needsBody && { body: draft.body }) };
+  }
+
   /** Commits and seals the files. Returns null if they equal those of the base. */
   async commit(call: SessionCall, request: Omit<WorkCommit, "isPublished">): Promise<Work | null> {
     const commit = await commitWork(this.#parts, call, { ...request, isPublished: this.#target.way !== "folder", ...this.skipped });

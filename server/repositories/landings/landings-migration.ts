@@ -59,3 +59,14 @@ export const TEST_RESULT_TABLE = {
   CREATE INDEX test_results_by_session ON test_results (session_id);
 `,
 } as const;
+
+/** The column by which the landings of one plan are listed. */
+export const LANDING_JOB_COLUMN = {
+  database: "registry",
+  version: 34,
+  part: 7,
+  sql: `
+  ALTER TABLE landings ADD COLUMN job TEXT;
+  CREATE INDEX landings_by_job ON landings (job, number) WHERE job IS NOT NULL;
+`,
+} as const;

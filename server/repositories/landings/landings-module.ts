@@ -13,6 +13,7 @@ import { LandingStore } from "./landing-store.ts";
 import { Landings } from "./landings.ts";
 import { LandingsOperations } from "./landings-operations.ts";
 import { SessionTests } from "./session-tests.ts";
+import { releaseJob } from "./tasks/release-job.ts";
 
 interface Needs {
   readonly sessions: Sessions;
@@ -46,7 +47,7 @@ export function landingsModule(context: ModuleContext, { sessions, people, repos
     service,
     parts,
     operations: { landings: new LandingsOperations(store, service), sessionTests },
-    jobs: [...stepJobs(parts), testJob(parts), admitJob(parts), announceJob(parts, service), sessionTests.job()],
+    jobs: [...stepJobs(parts), testJob(parts), admitJob(parts), releaseJob(parts), announceJob(parts, service), sessionTests.job()],
     // A removal has nothing to write, because a landing checks its approver before it acts.
     holdingsOf: async (tenantId, userId) =>
       (await store.approvedBy(tenantId, userId)).map(({ id, sessionId }) => ({ kind: "landing", id, sessionId, outcome: "stopped" })),

@@ -31,7 +31,7 @@ export class LandingsOperations implements rest.LandingsOperations<SessionCall> 
   async list(request: rest.LandingsListInput, { membership }: SessionCall) {
     const page = await pageNewestFirst(request, (before, limit) => this.#store.list(membership, request, before, limit));
     const short = page.items.map((landing) => ({ ...landing, steps: landing.steps.map(({ output: _output, ...step }) => step) }));
-    const items = await this.#withPlaces(membership, short);
+    const items = (await this.#withPlaces(membership, short)).map(({ task: _task, ...landing }) => landing);
     return { status: 200, body: { items, nextCursor: page.nextCursor } } as const;
   }
 

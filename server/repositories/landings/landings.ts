@@ -5,6 +5,7 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { found } from "../../core/request/resource.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
+import { excerpt, inOneLine } from "../../core/util/text.ts";
 import { memberCall, requesterOf } from "../../sessions/api/background/member-call.ts";
 import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import { gitProblem } from "../../sessions/git/git-version.ts";
@@ -12,6 +13,7 @@ import type { Intervention } from "../../sessions/runtime/session-projection.ts"
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { isFinalLandingState } from "../../sessions/session-record.ts";
+import { notPushed } from "../deliveries/commit-work.ts";
 import { checkCommitMessage } from "../deliveries/commits-operations.ts";
 import { orElse } from "../failures.ts";
 import { agreementNeeded } from "../pull-requests/host-access/own-login.ts";
@@ -30,8 +32,11 @@ import {
   statusOf,
   type Work,
 } from "./stored-landing.ts";
+import { expectPredecessors } from "./tasks/release-job.ts";
 
 type Terms = Pick<StoredLanding, "id" | "repositoryId" | "way" | "base" | "options">;
+
+type ApprovedWork = Work & Pick<Approval, "isInAdvance">;
 
 /** The effect of a stop on a held repair. */
 interface Undoing {
@@ -39,6 +44,8 @@ interface Undoing {
   readonly discardId?: string;
 }
 
+/** Length of the subject of a task that is not done. */
+const MAX_SUBJECT = 72;
 const INTERVENTIONS: Readonly<Record<Intervention["type"], string>> = {
   turn_started: "A new prompt has ended the landing.",
   steered: "Guidance for the agent has ended the landing.",
@@ -60,7 +67,12 @@ export class Landings {
     const { store, now } = this.#parts;
     const { session, membership, actor } = call;
     const { tree, confirmUnread, way: _way, ...chosen } = request;
+    const { task, after } = request;
+    const isInAdvance = task !== undefined || automationId !== undefined;
     return this.#approving(session, async () => {
+      checkTaskOptions(request, isInAdvance);
+      if (after !== undefined) await expectPredecessors(this.#parts, call, after);
+      if (task !== undefined) await this.#parts.sessions.forker.whenCloned(call);
       session.assertChangeable();
       const ofGit = await gitProblem();
       if (ofGit !== null) throw new GatewayError("INVALID_STATE", ofGit);
@@ -71,17 +83,20 @@ export class Landings {
         throw new GatewayError("INVALID_STATE", "The session is already landing. Stop that first.");
       const way = await this.#wayFor(call, request);
       const open = way === "pull_request" && pullRequest?.state === "open" ? pullRequest : null;
-      const { commitMessage } = chosen;
-      const texts = commitMessage === undefined ? await this.#draft(call, way === "pull_request" && open === null) : { commitMessage };
-      const reviewer = await this.#reviewerFor(call, request);
-      const [base, options] = [open?.base ?? source?.ref ?? "", { ...texts, ...chosen, ...omitUndefined({ reviewer }) }];
-      const terms = { id: randomUUID(), repositoryId: source?.repositoryId ?? "", way, base, options };
+      const needsDraft = chosen.commitMessage === undefined;
+      const commitMessage = chosen.commitMessage ?? excerpt(inOneLine(session.record.name ?? task ?? ""), MAX_SUBJECT);
+      const reviewer = await this.#reviewerFor(call, request, isInAdvance);
+      const options = { ...chosen, commitMessage, ...omitUndefined({ reviewer }) };
+      const terms = { id: randomUUID(), repositoryId: source?.repositoryId ?? "", way, base: open?.base ?? source?.ref ?? "", options };
+      if (needsDraft && task === undefined) Object.assign(options, await new LandingWorkspace(this.#parts, session, terms).draft(call));
       const approval = await this.#approvalOf(call, terms, async (workspace, own) => {
+        if (isInAdvance) return this.#workInAdvance(call, workspace, way);
         await expectRepairsRead(this.#parts, call, workspace, confirmUnread);
         return workspace.commitApproved(own, tree, undefined);
       });
-      const landing = beginLanding({ ...terms, sessionId, approval }, now());
-      if (automationId !== undefined) landing.automationId = automationId;
+      const earlierPullRequest = pullRequest?.state === "merged" ? pullRequest.number : undefined;
+      const facts = { sessionId, needsDraft: needsDraft && task !== undefined, ...omitUndefined({ automationId, earlierPullRequest }) };
+      const landing = beginLanding({ ...terms, ...facts, approval }, now());
       await store.insert(membership.tenantId, landing, { actor, ...(also && { also }) });
       return landing;
     });
@@ -94,7 +109,10 @@ export class Landings {
       // The next step reads the findings, so they are dismissed first.
       const shown = before.findings?.filter(({ effect }) => effect === "blocking") ?? [];
       if (shown.length > 0) await this.#parts.reviews.dismiss(call, shown);
-      const approval = await this.#approvalOf(call, before, (workspace, own) => workspace.commitApproved(own, tree, before.approval.head));
+      if (before.isTaskDue && tree !== undefined) throw invalidField("/tree", "is only allowed once the task is done");
+      const approval = await this.#approvalOf(call, before, async (workspace, own) =>
+        before.isTaskDue ? before.approval : workspace.commitApproved(own, tree, before.approval.head),
+      );
       const key = { tenantId: call.membership.tenantId, landingId, step: before.step };
       const after = await this.#parts.store.apply(key, { type: "approved", approval }, cause);
       if (after === null) throw notHeld();
@@ -106,10 +124,14 @@ export class Landings {
     return this.#approving(call.session, async () => {
       if (comment.trim() === "") throw invalidField("/comment", "must not be blank");
       const before = await this.find(call, landingId);
-      const noRepair = new GatewayError("INVALID_STATE", "The landing is not held after a repair, so there is nothing to reject.");
-      if (!isHeldAfterRepair(before)) throw noRepair;
+      const noRepair = new GatewayError(
+        "INVALID_STATE",
+        "The landing is not held after a task or a repair, so there is nothing to reject.",
+      );
+      const isOfTask = before.phase === "held" && before.approval.isInAdvance && (before.hasWorked || !before.isTaskDue);
+      if (!isOfTask && !isHeldAfterRepair(before)) throw noRepair;
       const requester = await this.#admit(call, before);
-      const discardId = await undoRepairs(this.#parts, call, before);
+      const discardId = isOfTask ? undefined : await undoRepairs(this.#parts, call, before);
       const key = { tenantId: call.membership.tenantId, landingId, step: before.step };
       const after = await this.#parts.store.apply(key, { type: "rejected", requester, comment, discardId }, cause);
       if (after === null) throw noRepair;
@@ -140,6 +162,8 @@ export class Landings {
     return this.#approving(call.session, async () => {
       const before = await this.find(call, landingId);
       const notWaiting = new GatewayError("INVALID_STATE", "The landing is not waiting. To test a held one again, approve it.");
+      if (before.phase === "await_tasks")
+        throw new GatewayError("INVALID_STATE", "The landing waits for other tasks, so it has nothing to test yet.");
       if (before.phase !== "wait") throw notWaiting;
       await this.#admit(call, before);
       const key = { tenantId: call.membership.tenantId, landingId, step: before.step };
@@ -216,11 +240,17 @@ export class Landings {
     }
   }
 
-  /** The repository's reviewer is not checked, because most landings never need it. */
-  async #reviewerFor(call: SessionCall, { reviewer, maxCost }: LandingRequest): Promise<string | undefined> {
+  /** The repository's reviewer is not checked for work that a person has read, because most such landings never need it. */
+  async #reviewerFor(
+    call: SessionCall,
+    { reviewer, skipReview, maxCost }: LandingRequest,
+    isInAdvance: boolean,
+  ): Promise<string | undefined> {
     const { reviews, repositories } = this.#parts;
-    if (reviewer !== undefined) return reviews.admitReviewer(call, reviewer, maxCost);
-    return (await repositories.read(call.membership.tenantId, call.session.record.source?.repositoryId ?? ""))?.autoReview?.agentType;
+    const { source, agentType } = call.session.record;
+    if (skipReview) return undefined;
+    const chosen = reviewer ?? (await repositories.read(call.membership.tenantId, source?.repositoryId ?? ""))?.autoReview?.agentType;
+    return reviewer !== undefined || isInAdvance ? reviews.admitReviewer(call, chosen ?? agentType, maxCost) : chosen;
   }
 
   async #wayFor(call: SessionCall, request: LandingRequest): Promise<LandingWay> {
@@ -236,10 +266,11 @@ export class Landings {
     return way;
   }
 
-  /** A plain draft follows the conventions of the repository, and costs no turn. Only its title describes the whole work. */
-  async #draft(call: SessionCall, needsBody: boolean): Promise<{ commitMessage: string; body?: string }> {
-    const { body: draft } = await this.#parts.drafts.create({ sessionId: call.session.record.id, body: { plain: true } }, call);
-    return { commitMessage: draft.source === "agent" ? draft.message : draft.title, ...(needsBody && { body: draft.body }) };
+  /** Returns the files before the task. It must not be paid for if its result could not be pushed. */
+  async #workInAdvance({ session, membership }: SessionCall, workspace: LandingWorkspace, way: LandingWay): Promise<ApprovedWork> {
+    const { work } = await workspace.read();
+    if (way !== "folder" && (await this.#parts.diffs.ofBranch(membership.tenantId, session)).unpushed !== undefined) throw notPushed();
+    return { ...work, isInAdvance: true };
   }
 
   /** Checks that the caller may land on these terms. */
@@ -271,7 +302,7 @@ export class Landings {
   async #approvalOf(
     call: SessionCall,
     terms: Terms,
-    commit: (workspace: LandingWorkspace, own: SessionCall) => Promise<Work>,
+    commit: (workspace: LandingWorkspace, own: SessionCall) => Promise<ApprovedWork>,
   ): Promise<Approval> {
     const { session } = call;
     const requester = await this.#admit(call, terms);
@@ -286,8 +317,18 @@ export class Landings {
   }
 }
 
-function isHeldAfterRepair({ phase, round }: StoredLanding): boolean {
-  return phase === "held" && round > 0;
+/** Whether the session has a repair on top of files that a person has approved. */
+function isHeldAfterRepair({ phase, round, approval }: StoredLanding): boolean {
+  return phase === "held" && round > 0 && !approval.isInAdvance;
+}
+
+/** @throws GatewayError INVALID_MESSAGE for an option that would be ignored */
+function checkTaskOptions(request: LandingRequest, isInAdvance: boolean): void {
+  const unused = (isInAdvance ? (["tree", "confirmUnread"] as const) : (["skipReview", "changesTests"] as const)).find(
+    (field) => request[field],
+  );
+  if (unused !== undefined) throw invalidField(`/${unused}`, isInAdvance ? "is not allowed with a task" : "is only allowed with a task");
+  if (request.task?.trim() === "") throw invalidField("/task", "must not be blank");
 }
 
 function notHeld(): GatewayError {

@@ -58,6 +58,8 @@ export async function expectRepairsRead(
   const [repairs, revived] = [repairsIn(events, landingId), revivedIn(events, landingId)];
   if (repairs.length + revived.length === 0) return;
   const [{ work }, store, landing] = [await workspace.read(), await workspace.store(), await parts.store.read({ tenantId, landingId })];
+  // No person has approved any of that work, so its next approval covers all of it.
+  if (landing?.approval.isInAdvance) return;
   if (work.files === confirmed || work.files === landing?.approval.files) return;
   const isOwn = landing?.sessionId === session.record.id;
   const ranges = [...(await unreadRanges(store.git, repairs, landing, work, isOwn)), ...rangesOf(revived, work)];

@@ -29,6 +29,8 @@ const FOR_PULL_REQUESTS = ["stopBeforeMerge", "allowNoChecks", "bots", "title", 
 
 /** The state that clients see in each phase. */
 const STATES = {
+  await_tasks: "waiting",
+  work: "working",
   queue: "queued",
   wait: "waiting",
   await_review: "reviewing",
@@ -59,6 +61,8 @@ export interface Work {
 
 /** A person's consent to the work, and the test settings that the repository had then. */
 export interface Approval extends Work {
+  /** Whether it precedes the work. Once that is done, `head` and `files` are those of the base on which it builds. */
+  readonly isInAdvance?: boolean;
   readonly requester: Requester;
   readonly tests: TestSettings;
   readonly fixCommand?: string | undefined;
@@ -66,7 +70,14 @@ export interface Approval extends Work {
   readonly base: string | undefined;
 }
 
-/** The new code of repairs, as two trees whose diff shows nothing else. */
+/** The work of an earlier session, which the base has to contain. */
+export interface LandedWork {
+  readonly sessionId: string;
+  /** A commit of the base, or one that was merged into it. */
+  readonly commit: string;
+}
+
+/** The new code of a task or of repairs, as two trees whose diff shows nothing else. */
 export interface Unread {
   /** Has markers where the two sides do not explain the resolution of a conflict. */
   readonly from: string;
@@ -163,6 +174,21 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   options: Omit<LandingRequest, "tree" | "way" | "confirmUnread"> & { readonly commitMessage: string };
   approval: Approval;
   work: Work;
+  /** Whether the phase `work` has yet to succeed. */
+  isTaskDue?: boolean | undefined;
+  /** Whether the agent has had a turn for the task. */
+  hasWorked?: true;
+  /** Whether the message of the commits is drafted when the task is done. */
+  needsDraft?: boolean;
+  /** The sessions of `options.after` that have not landed yet. */
+  awaited?: readonly string[] | undefined;
+  /** Those that have landed in the same repository, until the base was seen to contain them. */
+  needed?: readonly LandedWork[] | undefined;
+  /** The session for which it waits or is held. */
+  waitsFor?: string | undefined;
+  /** Number of a pull request of the session that was merged before the landing began. */
+  earlierPullRequest?: number;
+  newTests?: Landing["newTests"];
   /** The newest commit whose changes are all approved, explained, written by the fix command or reviewed. Read it with `clearedOf`. */
   cleared?: string;
   phase: Phase;
@@ -244,8 +270,9 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   updatedAt: number;
 }
 
-/** @throws GatewayError INVALID_MESSAGE for an option that the way would ignore */
+/** @throws GatewayError INVALID_MESSAGE for an option that would be ignored */
 export function checkLandingOptions(options: Partial<LandingRequest>, path = ""): void {
+  if (options.skipReview && options.reviewer !== undefined) throw invalidField(`${path}/skipReview`, "excludes a reviewer");
   const unused = options.way === "pull_request" ? undefined : FOR_PULL_REQUESTS.find((field) => options[field]);
   if (unused !== undefined) throw invalidField(`${path}/${unused}`, "is only allowed for a pull request");
 }
@@ -280,6 +307,16 @@ export function clearedOf({ cleared, approval }: StoredLanding): string {
   return cleared ?? approval.head;
 }
 
+/** Whether all of the work is new code that nobody has read. */
+export function isAllUnread(landing: StoredLanding): boolean {
+  return landing.approval.isInAdvance === true && clearedOf(landing) === landing.approval.head;
+}
+
+/** Returns the beginning of a sentence about the new code. */
+export function authorOfNewCode({ approval }: StoredLanding): string {
+  return approval.isInAdvance ? "The work" : "The repair";
+}
+
 export function settledOf({ settled, approval: { head, checkpoint, files } }: StoredLanding): Work {
   return settled ?? { head, checkpoint, files };
 }
@@ -291,12 +328,18 @@ export function statusOf({ id, phase, reason, message, round, options, isBatched
 export function presentLanding(landing: StoredLanding, queue?: LandingQueue): Landing {
   const { sessionId, repositoryId, way, base, approval, commit, pullRequestUrl, repairs, usage, phase, candidate } = landing;
   const unread = phase === "repair" || hasEnded(phase) ? undefined : candidate?.unread;
+  const { task, job, after, changesTests, skipReview } = landing.options;
+  const repairedFrom = phase === "landed" && !approval.isInAdvance ? candidate?.approvedTree : undefined;
   return {
     ...statusOf(landing),
     ...{ sessionId, repositoryId, subject: commitSubject(landing.options.commitMessage), way, base, repairs },
     ...omitUndefined({ reviewer: landing.options.reviewer, commit, pullRequestUrl, usage, discardId: landing.discardId, queue }),
     ...(phase === "wait" && landing.delay && { retryAt: isoTime(landing.delay.until) }),
-    ...(phase === "landed" && candidate?.approvedTree && { repaired: { from: candidate.approvedTree, to: candidate.tree } }),
+    ...omitUndefined({ task, job, after, changesTests, waitsFor: landing.waitsFor, newTests: landing.newTests }),
+    ...(landing.isTaskDue && { isTaskDue: true }),
+    ...(approval.isInAdvance && { isApprovedInAdvance: true }),
+    ...(skipReview && { isUnread: true }),
+    ...(candidate && repairedFrom && { repaired: { from: repairedFrom, to: candidate.tree } }),
     ...(unread && { unread: { from: unread.from, to: unread.to, tree: landing.work.files } }),
     ...(landing.findings?.length && { findings: [...landing.findings] }),
     ...(phase === "held" && candidate?.isFixable && { lacksFixCommand: true }),

@@ -14,7 +14,7 @@ import { listed, pageByKey } from "../../core/request/paging.ts";
 import { HostRules } from "../../core/security/host-rules.ts";
 import { PROXIED_LOOKUP_MS } from "../../core/security/proxied-lookup.ts";
 import { grantFiles, whyWithoutGrants } from "../../sessions/grant-files.ts";
-import { replanFailedSetup } from "../../sessions/reduction/setup-record.ts";
+import { replanSetup } from "../../sessions/reduction/setup-record.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { RepositoryStore } from "../remotes/repository-store.ts";
@@ -68,7 +68,7 @@ export class SessionHostGrantsOperations implements rest.SessionHostGrantsOperat
     const grant = { id: randomUUID(), host, scope, ...repository, createdBy: userId, createdAt: new Date(now()).toISOString() };
     await hostGrants.add(repository ? { tenantId } : { tenantId, sessionId }, grant, call.actor);
     // The command may have needed this host. It runs when an agent starts.
-    if (await replanFailedSetup(storage.layout, sessionId)) call.session.agent.outdate();
+    if (await replanSetup(storage.layout, sessionId, "failed")) call.session.agent.outdate();
     return { status: 201, body: toView(grant, true) } as const;
   }
 

@@ -44,7 +44,7 @@ export interface ReviewParts extends JobParts, TestRuns, Pick<ModuleContext, "co
 }
 
 /** The part of a session's work that a landing lets a reviewer read. */
-export interface WorkPart extends Required<Pick<ReviewMaterial, "files" | "diff" | "base" | "approved" | "causes">> {
+export interface WorkPart extends Required<Pick<ReviewMaterial, "files" | "diff" | "base" | "approved" | "causes" | "isExcerpt">> {
   readonly landingId: string;
   /** The files of the session. */
   readonly checkpoint: string;

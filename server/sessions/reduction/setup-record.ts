@@ -16,10 +16,10 @@ export async function planSetup(layout: Layout, sessionId: string, command: stri
   if ((await readSetup(layout, sessionId)) === null) await writeSetup(layout, sessionId, { command });
 }
 
-/** Plans a command again if it has failed. Returns whether it has. */
-export async function replanFailedSetup(layout: Layout, sessionId: string): Promise<boolean> {
+/** Plans a command again if it has ended, or only if it has failed. Returns whether it has. */
+export async function replanSetup(layout: Layout, sessionId: string, when: "ended" | "failed"): Promise<boolean> {
   const record = await readSetup(layout, sessionId);
-  if (!record?.report) return false;
+  if (record?.report === undefined || (when === "failed" && record.report === "")) return false;
   await writeSetup(layout, sessionId, { command: record.command });
   return true;
 }

@@ -61,6 +61,7 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "landing.created": "started to land the session",
   "landing.held": "held the landing of the session",
   "landing.waiting": "let the landing of the session wait",
+  "landing.resumed": "continued the landing of the session",
   "landing.retried": "tested the landing of the session again",
   "landing.rejected": "rejected the repair in the landing of the session",
   "landing.approved": "continued the landing of the session",

@@ -1,11 +1,6 @@
 /* Chooses the landings that are tested together. The one that has the lane leads them, and merges their work in its own store. */
-import { resolve } from "node:path";
-import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { changedPaths, objectsAfter } from "../../../sessions/changes/tree-diff.ts";
 import { mergeTree } from "../../../sessions/changes/trees.ts";
-import { CheckpointStore, ONLY_CHECKPOINTS } from "../../../sessions/git/checkpoint-store.ts";
-import { copyObjects } from "../../../sessions/git/copy-objects.ts";
-import { GitError } from "../../../sessions/git/git.ts";
 import { pointersAmong } from "../../../sessions/git/lfs-content.ts";
 import { isAncestor, MERGER, resolveRevisions } from "../../../sessions/git/store-queries.ts";
 import { nullIfGitFails } from "../../failures.ts";
@@ -15,6 +10,7 @@ import type { LandingEvent } from "../landing-events.ts";
 import { blockerOf, mayShareRun, type Queue, readyIn } from "../landing-queue.ts";
 import type { Candidate, Member, Offer, StoredLanding } from "../stored-landing.ts";
 import { TestMemory, type TreeResult } from "../test-memory.ts";
+import { copyWork } from "./earlier-work.ts";
 import type { Step } from "./step.ts";
 
 /** Maximum number of landings in a batch. */
@@ -72,7 +68,11 @@ async function* merged(step: Step, { base, tree: first, conditions }: Candidate,
     if (!isContained.has(checked)) isContained.set(checked, await isAncestor(store.git, checked, base.commit).catch(nullIfGitFails));
     // A base whose history was rewritten needs the checks again.
     const offer = (isContained.get(checked) && other.offer) || (await askForOffer(step, other, base.commit, queue));
-    if (offer?.conditions !== conditions || (known[index] === null && !(await copyWork(step, other, base.commit)))) continue;
+    if (
+      offer?.conditions !== conditions ||
+      (known[index] === null && !(await copyWork(step, other.sessionId, other.work.head, base.commit)))
+    )
+      continue;
     const result = await mergeTree(store, tip, other.work.head);
     if (!result.isClean || result.tree === tree) continue;
     [tip, tree] = [await commit(result.tree, tip, other.work.head), result.tree];
@@ -105,21 +105,4 @@ export async function offerOf({ workspace }: Step, event: LandingEvent | null): 
   const isPlain = conflicts.length === 0 && !changes.some(affectsCheckout) && (await pointersAmong(git, blobs)).size === 0;
   const conditions = isPlain && candidate.unread === undefined ? candidate.conditions : undefined;
   return { type: "offered", paths, offer: { base: candidate.base.commit, conditions } };
-}
-
-/** Copies only the commits of the approved work, to which no ref leads. Returns false if the session is gone. */
-async function copyWork({ parts, key: { tenantId }, workspace, signal }: Step, other: StoredLanding, base: string): Promise<boolean> {
-  const to = await workspace.store();
-  const copy = async (layout: Layout) => {
-    const from = await CheckpointStore.open(resolve(layout.checkpoints(other.sessionId)), null);
-    // The copy of a store from another gateway lacks the mirror.
-    const git = from.git.with({ GIT_ALTERNATE_OBJECT_DIRECTORIES: JSON.stringify(resolve(to.path, "objects")) });
-    const receive = (pack: AsyncIterable<Uint8Array>) => to.receive(pack, [], signal);
-    await copyObjects({ from: git, to: to.git, revisions: [other.work.head, `^${base}`], receive, signal });
-    return true;
-  };
-  return parts.storage.files.sessions.read(tenantId, other.sessionId, copy, ONLY_CHECKPOINTS).catch((error: NodeJS.ErrnoException) => {
-    if (error instanceof GitError || error.code === "ENOENT") return false;
-    throw error;
-  });
 }

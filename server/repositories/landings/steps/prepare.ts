@@ -6,6 +6,7 @@ import type { LandingEvent } from "../landing-events.ts";
 import { blockerOf } from "../landing-queue.ts";
 import { queueOf } from "../stored-landing.ts";
 import { chooseMembers } from "./batch.ts";
+import { expectEarlierWork } from "./earlier-work.ts";
 import { expectUnprotected, findUnread, isExplained } from "./guard.ts";
 import { endedElsewhere } from "./pull-request.ts";
 import { commitFromForkPoint, mergeFromForkPoint } from "./relatives.ts";
@@ -27,6 +28,7 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   const base = await workspace.fetchBase();
   const store = await workspace.store();
   await expectSameHistory(step, base.commit);
+  await expectEarlierWork(step, base);
   await parts.outgoing.check(key.tenantId, session, { commit: work.head, known: [base.commit], isForBase: true, signal });
   // A pull request gets the base merged into its branch. Otherwise the work is merged into the base.
   const merge = (head: string) =>
@@ -57,6 +59,7 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   const approved = work.head === approval.head ? null : await merge(approval.head);
   const isRepaired = approved !== null && (approved.tree !== tree || !approved.isClean);
   if (tree === candidate.baseTree) {
+    if (approval.isInAdvance) throw new Hold("task_failed", `The work changes nothing in ${base.name}.`);
     if (isRepaired) throw new Hold("repair_failed", "The repair has undone all of the approved work.");
     return nothingLeft(step, base.name);
   }

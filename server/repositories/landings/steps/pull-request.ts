@@ -2,7 +2,6 @@ import type { PullRequestComment, PullRequestThread, SessionPullRequest } from "
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { safeMessage, truncate } from "../../../core/security/error-message.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
-import { mergeTree } from "../../../sessions/changes/trees.ts";
 import { commitSubject, isAncestor, treeOf } from "../../../sessions/git/store-queries.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import { orElse } from "../../failures.ts";
@@ -13,6 +12,7 @@ import { rerunChecks } from "../../pull-requests/pull-request-actions.ts";
 import type { LandingEvent } from "../landing-events.ts";
 import { checkNames, checksPassed, foreignEnd, isSettled, unfinishedChecks, unmetRule, waitFor } from "../pull-request-rules.ts";
 import { candidateOf, type Repair } from "../stored-landing.ts";
+import { hasReached } from "./earlier-work.ts";
 import { editedByOthers, expectUnchanged, Hold, type Step } from "./step.ts";
 
 /** Length of a title that all hosts accept, in code points. */
@@ -30,28 +30,14 @@ export async function endedElsewhere(step: Step): Promise<LandingEvent | null> {
 
 /** Like `foreignEnd`, but a merge counts only once the base has the work. */
 export async function confirmedEnd(step: Step, pullRequest: SessionPullRequest): Promise<LandingEvent | null> {
-  const { parts, landing } = step;
+  const { parts, landing, workspace } = step;
   const ended = foreignEnd(landing, pullRequest);
-  if (ended?.type !== "merged" || (await hasReachedBase(step))) return ended;
+  if (ended?.type !== "merged" || (await hasReached(step, landing.work.head, await workspace.fetchBase(), landing.pushed?.base)))
+    return ended;
   const message = `The server reports the pull request as merged, but ${landing.base} lacks its work.`;
   const isOver = landing.waiting?.key === "lacking" && parts.now() - landing.waiting.since >= BASE_LAG_MS;
   if (!isOver) return { type: "waiting", key: "lacking", message };
   return { type: "held", reason: "blocked", message: `${message} Check the history of that branch.` };
-}
-
-/** A squash or a rebase makes other commits, so this looks for one to which a merge of the work adds nothing. */
-async function hasReachedBase({ landing: { work, pushed }, workspace }: Step): Promise<boolean> {
-  const [{ commit: tip }, store] = [await workspace.fetchBase(), await workspace.store()];
-  const { git } = store;
-  if (await isAncestor(git, work.head, tip)) return true;
-  // Later commits may have changed the same lines again.
-  const log = await git.text(["log", "--first-parent", "--format=%H %T", tip, `^${pushed?.base ?? work.head}`, "--"]);
-  for (const line of log.split("\n").filter(Boolean)) {
-    const [commit = "", tree] = line.split(" ");
-    const merged = await mergeTree(store, commit, work.head);
-    if (merged.isClean && merged.tree === tree) return true;
-  }
-  return false;
 }
 
 /** Gives the pull request a commit with the files of the candidate, so that its checks test the merge. */

@@ -62,7 +62,7 @@ async function latestForkPoint(step: Step, base: string, paths: readonly string[
   let latest: LoggedState | undefined;
   for (const { document } of rows) {
     const other = JSON.parse(document) as StoredLanding;
-    const point = forkPoint(own, await statesOf(other.sessionId), other.approval.checkpoint);
+    const point = forkPoint(own, await statesOf(other.sessionId), (other.approval.isInAdvance ? other.work : other.approval).checkpoint);
     if (point !== undefined && point.seq > (latest?.seq ?? 0)) latest = point;
   }
   return latest?.checkpoint ?? undefined;

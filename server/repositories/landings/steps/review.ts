@@ -1,11 +1,13 @@
 /* The phase in which a reviewer reads what no person has read. */
 import { v5 as uuidv5 } from "uuid";
+import type { ChangedFile } from "../../../../generated/gateway/types.ts";
 import { toMicros } from "../../../billing/credits.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { costOf } from "../../../sessions/api/background/turn-outcome.ts";
+import { markGenerated } from "../../../sessions/changes/generated-files.ts";
 import { changedFiles } from "../../../sessions/changes/tree-diff.ts";
-import { treeOf } from "../../../sessions/git/store-queries.ts";
+import { mergeBase, treeOf } from "../../../sessions/git/store-queries.ts";
 import { diffExcerpt, wholeDiff } from "../../drafts/diff-excerpt.ts";
 import { runWhile } from "../../jobs/job-parts.ts";
 import { fitsReview } from "../../reviews/review-texts.ts";
@@ -13,11 +15,13 @@ import type { WorkPart } from "../../reviews/reviews.ts";
 import { ENDED_STATES, isInfluenced, presentReview, type StoredReview } from "../../reviews/stored-review.ts";
 import type { LandingEvent } from "../landing-events.ts";
 import { costLimit } from "../landing-machine.ts";
-import { candidateOf, clearedOf, type StoredLanding } from "../stored-landing.ts";
+import { candidateOf, clearedOf, isAllUnread, type StoredLanding } from "../stored-landing.ts";
 import { blocking, claimsOf, REVIEW_WAIT, repairFor } from "./findings.ts";
 import { checkBeforeReview } from "./review-checks.ts";
 import { expectUnchanged, Hold, type Step } from "./step.ts";
 
+/** Maximum length of the patch of a task, as a multiple of what fits into a prompt. */
+const TASK_EXCERPTS = 10;
 const READING = { type: "waiting", message: "A reviewer reads the new code.", limit: REVIEW_WAIT } as const;
 
 /** Starts the review of the unread code, or looks at its result. */
@@ -32,8 +36,10 @@ export async function review(step: Step): Promise<LandingEvent | null> {
   if (await parts.reviews.isDue(session)) return { type: "review_running" };
   expectUnchanged(landing, (await workspace.read()).work);
   const isDue = () => parts.store.isAt(key);
-  const held = await runWhile(parts, { ...key, signal }, isDue, (ended) => checkBeforeReview({ ...step, signal: ended }));
-  if (held !== null || !(await isDue())) return held;
+  const checked = await runWhile(parts, { ...key, signal }, isDue, (ended) => checkBeforeReview({ ...step, signal: ended }));
+  if (checked.type === "held") return checked;
+  if ((await parts.store.apply(key, checked)) === null) return null;
+  if (landing.options.skipReview) return { type: "review_passed", notes: [{ kind: "review", text: "Nobody has read the new code." }] };
   const allowance = { rounds: 0, ...omitUndefined({ cost: await creditsLeft(step), automationId: landing.automationId }) };
   const request = { id: reviewId, ...omitUndefined({ agentType: landing.options.reviewer }), allowance, part: await unreadPart(step) };
   await parts.reviews.start(await step.call(), request).catch(async (error: unknown) => {
@@ -72,22 +78,28 @@ async function creditsLeft({ parts, key, landing }: Step): Promise<number | unde
   return Number.isFinite(left) ? left : undefined;
 }
 
-/** @throws Hold unless the reviewer gets every changed line */
+/** @throws Hold unless the reviewer can read every changed line */
 async function unreadPart({ landing, workspace }: Step): Promise<WorkPart> {
-  const [store, { baseTree, unread }] = [await workspace.store(), candidateOf(landing)];
+  const [store, { base, baseTree, unread }] = [await workspace.store(), candidateOf(landing)];
   if (unread === undefined) throw new Error("The landing has no unread code.");
-  const { from, to } = unread;
-  const files = await changedFiles(store.git, from, to);
-  const diff = await wholeDiff(store.git, from, to, files);
-  if (diff === null || !fitsReview(diff)) {
+  const [{ git }, { from, to }, { work, approval }] = [store, unread, landing];
+  const excerptOf = (before: string, tree: string, changed: readonly ChangedFile[]) =>
+    diffExcerpt({ store, base: base.commit, from: before, checkpoint: { tree } }, changed);
+  const files = await changedFiles(git, from, to);
+  const whole = await wholeDiff(git, from, to, files);
+  const isExcerpt = whole === null || !fitsReview(whole);
+  // The reviewer of a whole task reads the rest in its copy of the files.
+  const isReadable = async () => (await wholeDiff(git, from, to, await markGenerated(git, base.commit, files), TASK_EXCERPTS)) !== null;
+  if (isExcerpt && !(approval.isInAdvance && (await isReadable()))) {
     throw new Hold("unread", "No reviewer can read all of the new code: it is too long, is not text, or may have a secret.");
   }
-  const approved = { store, base: baseTree, from: baseTree, checkpoint: { tree: from } };
   const sinceApproval = landing.steps.slice(landing.steps.findLastIndex(({ kind }) => kind === "approved") + 1);
   const failures = sinceApproval.filter(({ kind }) => kind === "failed" || kind === "repair" || kind === "rejected");
+  const before = isAllUnread(landing) ? await mergeBase(git, work.head, base.commit) : clearedOf(landing);
   return {
-    ...{ landingId: landing.id, checkpoint: landing.work.checkpoint, base: await treeOf(store.git, clearedOf(landing)), files, diff },
-    approved: await diffExcerpt(approved, await changedFiles(store.git, baseTree, from)),
+    ...{ landingId: landing.id, checkpoint: work.checkpoint, base: await treeOf(git, before), files, isExcerpt },
+    diff: isExcerpt ? await excerptOf(from, to, files) : whole,
+    approved: await excerptOf(baseTree, from, await changedFiles(git, baseTree, from)),
     causes: failures.map(({ text, output = "" }) => `${text}\n${output}`.trimEnd()).join("\n\n"),
   };
 }

@@ -22,8 +22,10 @@ import { push, watch } from "./pull-request.ts";
 import { repair } from "./repair.ts";
 import { review } from "./review.ts";
 import { eventOf, expectUnchanged, Hold, type Step } from "./step.ts";
+import { work } from "./work.ts";
 
 const PHASES: Partial<Record<Phase, (step: Step) => Promise<LandingEvent | null>>> = {
+  work,
   queue: async (step) => offerOf(step, await afterReviews(prepare)(step)),
   wait: awaitCause,
   await_review: awaitReview,

@@ -40,7 +40,18 @@ export class Delay extends Hold {
   }
 }
 
+/** Ends a step, because the base lacks the work of an earlier session. Its landing waits for some time. */
+export class LackingWork extends Hold {
+  readonly sessionId: string;
+
+  constructor(sessionId: string, message: string) {
+    super("blocked", message);
+    this.sessionId = sessionId;
+  }
+}
+
 export function eventOf(hold: Hold): LandingEvent {
+  if (hold instanceof LackingWork) return { type: "base_lacks", sessionId: hold.sessionId, message: hold.message };
   if (hold instanceof Delay) return { type: "delayed", reason: hold.reason, message: hold.message, ...(hold.base && { base: hold.base }) };
   return { type: "held", reason: hold.reason, message: hold.message };
 }

@@ -7,7 +7,7 @@ import { judgeNewTests, showsTests } from "../../test-runs/verdicts/verdict-task
 import type { LandingEvent } from "../landing-events.ts";
 import type { LandingParts } from "../landing-parts.ts";
 import { othersMayHelp, passedText } from "../landing-queue.ts";
-import { candidateOf, type DelayReason, queueOf, type StoredLanding, targetOf } from "../stored-landing.ts";
+import { authorOfNewCode, candidateOf, type DelayReason, isAllUnread, queueOf, type StoredLanding, targetOf } from "../stored-landing.ts";
 import { repeatsFailure } from "./batch.ts";
 import { CandidateRuns, type Failure, type TestOutcome, type TestStep } from "./candidate-runs.ts";
 import { Delay, eventOf, Hold } from "./step.ts";
@@ -116,12 +116,12 @@ async function expectSteadyNewTests({ parts, key: { tenantId }, landing }: Testi
 
 /** The output of an unknown runner never shows a test, so only a comparison reveals that the tests no longer run. */
 async function expectTestsAfterRepair({ key: { tenantId }, landing, runs }: Testing, { run }: TestOutcome): Promise<void> {
-  if (landing.round === 0 || (await showsTests(tenantId, run))) return;
+  if ((landing.round === 0 && !isAllUnread(landing)) || (await showsTests(tenantId, run))) return;
   const { baseTree, unread } = candidateOf(landing);
   // The run of the base is usually remembered. That of the approved work would double the cost of each explained repair.
-  for (const before of unread === undefined ? [baseTree] : [baseTree, landing.approval.files]) {
+  for (const before of unread === undefined || landing.approval.isInAdvance ? [baseTree] : [baseTree, landing.approval.files]) {
     if (await showsTests(tenantId, await runs.once(before)))
-      throw new Hold("no_tests", "After the repair, the test command succeeds without running a test. Before it, tests ran.");
+      throw new Hold("no_tests", `${authorOfNewCode(landing)} lets the test command succeed without running a test. Before it, tests ran.`);
   }
 }
 

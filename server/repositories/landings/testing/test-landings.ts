@@ -38,6 +38,13 @@ export function landingClient(gateway: { readonly url: string }, token?: string)
       await post("/turns", { sessionId: id, text: `${script}\ncat > .git/repair.sh <<'END'\n${repair}\nEND` });
       return id;
     },
+    /** Returns the ID of a session whose landing lets `author` run a script, and `reviewer` read the result. */
+    async task(repositoryId: string, script: string, body: NewLanding = {}, repair = "true"): Promise<string> {
+      const { id } = await post("/sessions", { agentType: "author", source: { repositoryId } });
+      const task = `${script}\ncat > .git/repair.sh <<'END'\n${repair}\nEND\nexit 0`;
+      await post(`/sessions/${id}/landings`, { task, ...(!body.skipReview && { reviewer: "reviewer" }), ...body });
+      return id;
+    },
     land: (sessionId: string, body: NewLanding = {}) =>
       post<Landing>(`/sessions/${sessionId}/landings`, { commitMessage: "Work", ...body }),
     approve: (sessionId: string, body: object = {}) => act(sessionId, "approve", body),
@@ -73,5 +80,6 @@ export async function startLanding(files: Record<string, string> = SHOP, setting
     testCommand: TEST_COMMAND,
     ...settings,
   });
-  return { ...api, gateway, folder, repositoryId, work: (script: string, repair?: string) => api.work(repositoryId, script, repair) };
+  const task = (script: string, body?: NewLanding, repair?: string) => api.task(repositoryId, script, body, repair);
+  return { ...api, gateway, folder, repositoryId, task, work: (script: string, repair?: string) => api.work(repositoryId, script, repair) };
 }

@@ -47,6 +47,8 @@ export interface JobTurn extends Omit<SelectivePolicy, "questions"> {
   readonly isStopped: () => Promise<boolean>;
   /** Stores whether the agent waits for a person. */
   readonly onWaiting?: (isWaiting: boolean) => Promise<unknown>;
+  /** Stops the turn. */
+  readonly stop?: AbortSignal;
   /** Ends the waiting, but not the turn. */
   readonly signal: AbortSignal;
 }
@@ -111,6 +113,7 @@ async function runOnce(parts: JobTurnParts, turn: JobTurn, start: number, maxCos
   const overspent = new AbortController();
   const onSpent = (credits: string) =>
     void turn.countToday?.(earlier + toMicros(credits)).then((left) => left < 0 && overspent.abort(), warn);
+  const stop = AbortSignal.any([overspent.signal, ...(turn.stop ? [turn.stop] : [])]);
   const supervised = { clientTurnId, prompt, policy, currentCall, maxCost, isStopped, interrupted, onSettled };
-  return runSupervised({ ...sessions, storage }, call, { ...supervised, onSpent, stop: overspent.signal });
+  return runSupervised({ ...sessions, storage }, call, { ...supervised, onSpent, stop });
 }

@@ -213,6 +213,7 @@ from .types import (
     LandingId,
     LandingJob,
     LandingPage,
+    LandingTask,
     LandingWay,
     LedgerEntry,
     LedgerEntryKind,
@@ -6183,7 +6184,7 @@ class LandingsOperations:
         idempotency_key: Optional[str] = None,
         tree: Optional[GitObjectId] = None,
         confirm_unread: Optional[GitObjectId] = None,
-        task: Optional[Prompt] = None,
+        task: Optional[LandingTask] = None,
         after: Optional[Sequence[SessionId]] = None,
         job: Optional[LandingJob] = None,
         way: Optional[LandingWay] = None,
@@ -6235,8 +6236,8 @@ class LandingsOperations:
           session between these two trees shows the unread changes.
         - task: Prompt for work that is approved in advance. The agent gets it on the newest commit of the base. All changes of the session then count
           as new code that no person has read. It excludes `tree` and `confirmUnread`.
-        - after: Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Each has to be older than this
-          session, which rules out cycles.
+        - after: Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Fails with `INVALID_MESSAGE`
+          if the caller cannot read one, or if one waits for this session.
         - job: Groups it with the other landings of a plan. Three tasks of one job work at a time.
         - way: One of `landingWays` of the session's ways to deliver; by default the first.
         - max_rounds: Maximum number of the agent's turns, for conflicts, failures and comments together.

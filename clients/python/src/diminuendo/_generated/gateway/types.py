@@ -7622,6 +7622,9 @@ class KeyRotation(TypedDict):
     """Up to 100 of the unreadable secrets."""
 
 
+LandingTask: TypeAlias = str
+"""Prompt for work that is approved in advance."""
+
 LandingJob: TypeAlias = str
 """Name that groups the landings of one plan: one line, without spaces at its ends."""
 
@@ -7707,7 +7710,7 @@ class Landing(TypedDict):
     repositoryId: RepositoryId
     subject: str
     """First line of the message of its commits. Until its task is done, that is by default the name of the session."""
-    task: NotRequired[Prompt]
+    task: NotRequired[LandingTask]
     """Prompt of its task. Lists of landings omit it."""
     job: NotRequired[LandingJob]
     after: NotRequired[list[SessionId]]
@@ -8590,13 +8593,13 @@ class NewLanding(TypedDict):
     fails with `CONFLICT` and a detail for `/body/confirmUnread`: `must be TO to approve the changes since FROM`. A diff or patch of the
     session between these two trees shows the unread changes.
     """
-    task: NotRequired[Prompt]
+    task: NotRequired[LandingTask]
     """Prompt for work that is approved in advance. The agent gets it on the newest commit of the base. All changes of the session then count
     as new code that no person has read. It excludes `tree` and `confirmUnread`.
     """
     after: NotRequired[list[SessionId]]
-    """Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Each has to be older than this
-    session, which rules out cycles.
+    """Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Fails with `INVALID_MESSAGE`
+    if the caller cannot read one, or if one waits for this session.
     """
     job: NotRequired[LandingJob]
     """Groups it with the other landings of a plan. Three tasks of one job work at a time."""

@@ -12,8 +12,8 @@ import java.util.List;
  * session between these two trees shows the unread changes. Optional.
  * @param task Prompt for work that is approved in advance. The agent gets it on the newest commit of the base. All changes of the session then count
  * as new code that no person has read. It excludes {@code tree} and {@code confirmUnread}. Optional.
- * @param after Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Each has to be older than this
- * session, which rules out cycles. Optional.
+ * @param after Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Fails with {@code INVALID_MESSAGE}
+ * if the caller cannot read one, or if one waits for this session. Optional.
  * @param job Groups it with the other landings of a plan. Three tasks of one job work at a time. Optional.
  * @param way One of {@code landingWays} of the session's ways to deliver; by default the first. See {@link LandingWay}. Optional.
  * @param maxRounds Maximum number of the agent's turns, for conflicts, failures and comments together. Default: {@code 3}. Optional.
@@ -109,8 +109,8 @@ public record NewLanding(
      */
     public Builder task(String value) { this.task = value; return this; }
     /**
-     * Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Each has to be older than this
-     * session, which rules out cycles. Optional.
+     * Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Fails with {@code INVALID_MESSAGE}
+     * if the caller cannot read one, or if one waits for this session. Optional.
      */
     public Builder after(List<String> value) { this.after = value; return this; }
     /** Groups it with the other landings of a plan. Three tasks of one job work at a time. Optional. */

@@ -1,0 +1,106 @@
+/* Decides which landings still wait for other tasks. Pure. */
+import { maySee } from "../../../core/request/session-access.ts";
+import type { SessionRecord } from "../../../sessions/session-record.ts";
+import type { LandingEvent, Obstacle } from "../landing-events.ts";
+import { hasEnded, type StoredLanding } from "../stored-landing.ts";
+
+/** A session for which a landing waits, and its latest landing. */
+export interface Predecessor {
+  readonly record: SessionRecord;
+  readonly landing: StoredLanding | null;
+}
+
+/** By the ID of the session. A deleted one is missing. */
+export type Predecessors = ReadonlyMap<string, Predecessor>;
+
+type Check = LandingEvent & { type: "tasks_checked" };
+
+/** Number of the tasks of one job that work at a time. Agents share a usage limit. */
+const MAX_WORKING = 3;
+
+export function awaitsTasks({ phase, reason }: StoredLanding): boolean {
+  return phase === "await_tasks" || reason === "other_tasks";
+}
+
+/** Returns an event for each landing that awaits tasks. @param open these and the working ones, oldest first */
+export function checkTasks(open: readonly StoredLanding[], all: Predecessors): [StoredLanding, Check][] {
+  const working = open.filter(({ phase }) => phase === "work");
+  return open.filter(awaitsTasks).map((landing) => {
+    const check = checkPredecessors(landing, all);
+    const { job } = landing.options;
+    if (check.obstacle !== undefined || !landing.isTaskDue || job === undefined) return [landing, check];
+    if (working.filter(({ options }) => options.job === job).length >= MAX_WORKING)
+      return [landing, { ...check, obstacle: { message: `It is next once fewer than ${MAX_WORKING} tasks of its job are working.` } }];
+    working.push(landing);
+    return [landing, check];
+  });
+}
+
+/** Whether none of the landings of a job can continue without a person, or without a session outside of the job. */
+export function isAtRest(job: readonly StoredLanding[]): boolean {
+  const hasLanded = (id: string) => job.some(({ sessionId, phase }) => sessionId === id && phase === "landed");
+  const isInJob = (id: string) => job.some(({ sessionId }) => sessionId === id);
+  const isBlocked = ({ phase, awaited = [] }: StoredLanding) =>
+    phase === "await_tasks" && awaited.some((id) => isInJob(id) && !hasLanded(id));
+  return job.every((landing) => hasEnded(landing.phase) || landing.phase === "held" || isBlocked(landing));
+}
+
+export function shortId(sessionId: string): string {
+  return sessionId.slice(0, 8);
+}
+
+function checkPredecessors(landing: StoredLanding, all: Predecessors): Check {
+  const find = (id: string) => {
+    const found = all.get(id);
+    return found && maySee(landing.approval.requester.userId, found.record) ? found : undefined;
+  };
+  const [awaited, needed]: [string[], Check["needed"][number][]] = [[], []];
+  for (const sessionId of landing.awaited ?? []) {
+    const found = find(sessionId);
+    const commit = found && landedCommit(found);
+    if (commit === undefined) awaited.push(sessionId);
+    else if (found?.record.source?.repositoryId === landing.repositoryId) needed.push({ sessionId, commit });
+  }
+  return { type: "tasks_checked", awaited, needed, obstacle: obstacleAmong(awaited, find) };
+}
+
+/** Only a confirmed merge counts. */
+function landedCommit({ record: { pullRequest }, landing }: Predecessor): string | undefined {
+  if (landing?.phase === "landed") return landing.commit ?? landing.work.head;
+  if (landing !== null && !hasEnded(landing.phase) && landing.phase !== "held") return undefined;
+  return pullRequest?.state === "merged" && pullRequest.number !== landing?.earlierPullRequest ? pullRequest.commit : undefined;
+}
+
+function obstacleAmong(awaited: readonly string[], find: (id: string) => Predecessor | undefined): Obstacle | undefined {
+  const [first, ...others] = awaited;
+  if (first === undefined) return undefined;
+  for (const sessionId of awaited) {
+    const end = endWithoutLanding(find(sessionId));
+    if (end !== undefined) return { sessionId, holds: true, message: `It comes after ${shortId(sessionId)}, ${end}.` };
+  }
+  // The iteration of a set includes what is added meanwhile.
+  const chain = new Set(awaited);
+  for (const sessionId of chain) {
+    const found = find(sessionId);
+    const need = found && landedCommit(found) === undefined ? needForPerson(found) : undefined;
+    const through = awaited.includes(sessionId) ? "" : "a task that waits for ";
+    if (need !== undefined) return { sessionId, message: `It waits for ${through}${shortId(sessionId)}, ${need}.` };
+    for (const earlier of found?.landing?.awaited ?? []) chain.add(earlier);
+  }
+  return { sessionId: first, message: `It waits for ${shortId(first)}${others.length === 0 ? "" : ` and ${others.length} more`}.` };
+}
+
+function endWithoutLanding(found: Predecessor | undefined): string | undefined {
+  if (found === undefined) return "which was deleted or made private";
+  const { record, landing } = found;
+  if (landing !== null && !hasEnded(landing.phase)) return undefined;
+  if (record.archived && record.pullRequest?.state !== "open") return "which was archived without landing";
+  if (landing?.phase === "ready" && record.pullRequest?.state === "closed") return "whose pull request was closed";
+  return landing?.phase === "stopped" ? "whose landing was stopped" : undefined;
+}
+
+function needForPerson({ record, landing }: Predecessor): string | undefined {
+  if (landing?.phase === "held") return "which is held";
+  if (landing !== null && !hasEnded(landing.phase)) return undefined;
+  return record.pullRequest?.state === "open" ? "whose pull request has to be merged" : "which is not landing yet";
+}
