@@ -1,0 +1,68 @@
+import { expect, test } from "vitest";
+import { stub } from "../../../core/request/testing/access-checks.ts";
+import { checkTasks, isAtRest } from "./task-order.ts";
+
+const task = (fields: object = {}): any =>
+  stub({ phase: "await_tasks", isTaskDue: true, repositoryId: "shop", options: {}, approval: { requester: { userId: "ada" } }, ...fields });
+const session = (landing: object | null, record: object = {}): any => ({
+  landing: landing && { work: { head: "head" }, ...landing },
+  record: { createdBy: "ada", visibility: "tenant", members: [], source: { repositoryId: "shop" }, pullRequest: null, ...record },
+});
+const pull = (state: string) => ({ pullRequest: { state, number: 7, commit: "pushed" } });
+const check = (all: Record<string, any>, awaited = ["a"]) => checkTasks([task({ awaited })], new Map(Object.entries(all)))[0]?.[1];
+
+test.each([
+  ["a landing", session({ phase: "landed", commit: "merge" }), ["merge"]],
+  ["a landing that others have merged", session({ phase: "landed" }), ["head"]],
+  ["a merged pull request", session({ phase: "ready" }, pull("merged")), ["pushed"]],
+  ["a landing in another repository", session({ phase: "landed" }, { source: { repositoryId: "library" } }), []],
+])("%s releases a task, whose base then needs its commit", (_name, a, commits) => {
+  expect(check({ a })).toEqual({ type: "tasks_checked", awaited: [], needed: commits.map((commit) => ({ sessionId: "a", commit })) });
+});
+
+test.each([
+  [session({ phase: "merge" }, pull("merged")), "It waits for a.", undefined],
+  [session({ phase: "held" }), "It waits for a, which is held.", undefined],
+  [session(null), "It waits for a, which is not landing yet.", undefined],
+  [session({ phase: "ready" }, pull("open")), "It waits for a, whose pull request has to be merged.", undefined],
+  [session({ phase: "ready" }, pull("closed")), "It comes after a, whose pull request was closed.", true],
+  [session({ phase: "stopped", earlierPullRequest: 7 }, pull("merged")), "It comes after a, whose landing was stopped.", true],
+  [session(null, { archived: true }), "It comes after a, which was archived without landing.", true],
+  [session({ phase: "landed" }, { createdBy: "bob", visibility: "private" }), "It comes after a, which was deleted or made private.", true],
+  [undefined, "It comes after a, which was deleted or made private.", true],
+])("an obstacle is named: %#", (a, message, holds) => {
+  expect(check(a ? { a } : {})).toEqual({
+    type: "tasks_checked",
+    awaited: ["a"],
+    needed: [],
+    obstacle: { sessionId: "a", message, holds },
+  });
+});
+
+test("a task names the held one at the start of its chain, unless that is private", () => {
+  const chain = { a: session({ phase: "work" }), b: session({ phase: "await_tasks", awaited: ["b", "c"] }) };
+  const obstacle = (record: object) => check({ ...chain, c: session({ phase: "held" }, record) }, ["a", "b"])?.obstacle;
+  expect(obstacle({})).toEqual({ sessionId: "c", message: "It waits for a task that waits for c, which is held." });
+  expect(obstacle({ createdBy: "bob", visibility: "private" })).toEqual({ sessionId: "a", message: "It waits for a and 1 more." });
+});
+
+test("three tasks of a job work at a time, oldest first", () => {
+  const of = (job?: string, fields = {}) => task({ options: { job }, ...fields });
+  const open = [
+    of("x", { phase: "work" }),
+    of("x", { awaited: ["a"] }),
+    of("x"),
+    of("x"),
+    of("x"),
+    of("y"),
+    of(),
+    of("x", { isTaskDue: false }),
+  ];
+  const started = checkTasks(open, new Map([["a", session({ phase: "work" })]])).map(([, { obstacle }]) => obstacle === undefined);
+  expect(started).toEqual([false, true, true, false, true, true, true]);
+});
+
+test("a job is at rest once only held tasks and their successors are left", () => {
+  const restsWith = (phase: string) => isAtRest([task({ sessionId: "a", phase }), task({ sessionId: "b", awaited: ["a"] })]);
+  expect(["held", "work", "landed"].map(restsWith)).toEqual([true, false, false]);
+});
