@@ -24,6 +24,7 @@ const FILES = await Promise.all([
   import("./commands/sessions/ship.ts"),
   import("./commands/sessions/session-tests.ts"),
   import("./commands/landings/landings.ts"),
+  import("./commands/landings/split.ts"),
   import("./commands/reviews/reviews.ts"),
   import("./commands/comparisons/compare.ts"),
   import("./commands/integrations/repositories.ts"),

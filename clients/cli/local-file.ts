@@ -76,10 +76,18 @@ export async function saveDownload(content: AsyncIterable<Uint8Array> | Uint8Arr
   }
 }
 
-/** Replaces the line of progress on a terminal. An empty text removes it. */
+/** Number of the lines of the last progress above the cursor. */
+let linesAbove = 0;
+
+/** Replaces the progress that a terminal shows with some lines. An empty text removes it. */
 export function showProgress(text: string): void {
   const { stderr } = process;
-  if (stderr.isTTY) stderr.write(`\r\x1b[K${text.slice(0, stderr.columns - 1)}`);
+  if (!stderr.isTTY) return;
+  const lines = text.split("\n").map((line) => line.slice(0, stderr.columns - 1));
+  // Wide characters must not wrap a line, because it would then not be removed.
+  const shown = lines.length === 1 ? lines[0] : `\x1b[?7l${lines.join("\n")}\x1b[?7h`;
+  stderr.write(`\r${linesAbove === 0 ? "\x1b[K" : `\x1b[${linesAbove}A\x1b[J`}${shown}`);
+  linesAbove = lines.length - 1;
 }
 
 /** Uploads the files to send with the prompt, and then the piped input. As drafts, they expire if it fails. @throws UsageError */

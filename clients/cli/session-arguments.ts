@@ -9,8 +9,10 @@ import { defaultSession, findSession, isIdPrefix, matchingSessions } from "./ses
 /** Returns a command line that has the whole ID of each session, also of an omitted one. @throws UsageError, CommandError */
 export async function withSessionIds(rest: RestClient, command: Command, line: CommandLine): Promise<CommandLine> {
   const { options, arguments: known = [] } = command;
-  const resolved = async (definition: Pick<Option, "isSession"> | undefined, value: unknown) =>
-    definition?.isSession && typeof value === "string" && value !== "" ? findSession(rest, value) : value;
+  const resolved = async (definition: Pick<Option, "isSession"> | undefined, value: unknown): Promise<unknown> => {
+    if (Array.isArray(value)) return Promise.all(value.map((each) => resolved(definition, each)));
+    return definition?.isSession && typeof value === "string" && value !== "" ? findSession(rest, value) : value;
+  };
   const given = isInteractive() && hasDefaultSession(known) ? await withDefaultSession(rest, command, line) : line.args;
   const args = await Promise.all(given.map((value, index) => resolved(known[index] ?? known.at(-1), value)));
   const values = Object.entries(line.options).map(async ([name, value]) => [name, await resolved(options[name], value)]);

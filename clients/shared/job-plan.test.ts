@@ -75,7 +75,7 @@ test("a repeated start adds only the missing tasks, and one after a stop is a ne
   const { rest, sessions, landings, failures } = gateway();
   const start = async () => startPlan(rest, PLAN, await planTerms(rest, "s", PLAN));
   failures.add("Do b.");
-  await expect(start()).rejects.toThrow('The task "b" cannot start. No credits.\n1 of 3 tasks have started');
+  await expect(start()).rejects.toThrow('The task "b" cannot start. No credits.\n1 task has started');
   expect([...sessions.keys()]).toEqual(["s", "a0"]);
   const { job } = await start();
   expect((await start()).job).toBe(job);

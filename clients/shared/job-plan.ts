@@ -1,5 +1,6 @@
 import type { Landing, NewLanding, NewSession, RestClient } from "#sdk";
 import type { TaskPlan } from "../../generated/gateway/types.ts";
+import { counted } from "./counted.ts";
 import type { PlanTerms } from "./job-terms.ts";
 import { isOpenLanding, latestLandings } from "./landing.ts";
 
@@ -13,11 +14,22 @@ export class PlanStartError extends Error {
   /** Repository of the task that has failed. */
   readonly repositoryId: string | undefined;
 
-  constructor(message: string, cause: unknown, job: string, started: readonly Landing[], repositoryId: string | undefined) {
-    super(message, { cause });
+  readonly #task: string;
+
+  constructor(task: string, cause: unknown, job: string, started: readonly Landing[], repositoryId: string | undefined) {
+    super("", { cause });
+    this.#task = task;
     this.job = job;
     this.started = started;
     this.repositoryId = repositoryId;
+    this.message = this.describe((cause as Error).message);
+  }
+
+  /** Says which task has failed, and what exists. @param reason wording of the cause */
+  describe(reason: string): string {
+    const { length } = this.started;
+    const state = length === 0 ? "No task has started." : `${counted(length, "task has", "tasks have")} started, and will continue.`;
+    return `The task "${this.#task}" cannot start. ${reason}\n${state}`;
   }
 }
 
@@ -49,10 +61,7 @@ export async function startPlan(rest: RestClient, plan: TaskPlan, terms: PlanTer
     try {
       started.set(name, await startTask(rest, session, { ...terms.landing, job, task: prompt, after: earlier, changesTests }));
     } catch (error) {
-      const state =
-        started.size === 0 ? "No task has started." : `${started.size} of ${plan.tasks.length} tasks have started, and continue.`;
-      const message = `The task "${name}" cannot start. ${(error as Error).message}\n${state}`;
-      throw new PlanStartError(message, error, job, [...started.values()], session.source?.repositoryId);
+      throw new PlanStartError(name, error, job, [...started.values()], session.source?.repositoryId);
     }
   }
   return { job, landings: [...started.values()] };

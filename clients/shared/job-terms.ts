@@ -50,6 +50,12 @@ export function readerText(reviewer: string | undefined): string {
     : `No person will read this work before it lands. It is reviewed by ${reviewer}.`;
 }
 
+/** Words the limits of one task. Pure. */
+export function limitsText({ maxRounds = 3, maxMinutes = 120, maxCost }: TaskChoices): string {
+  const cost = maxCost === undefined ? "no cost limit" : `at most ${creditText(maxCost)}`;
+  return `A task gets ${counted(maxRounds, "repair")}, ${counted(maxMinutes, "minute")} for each turn, and ${cost}.`;
+}
+
 /** Returns the terms on which the tasks of a checked plan would start. Creates nothing. @throws PlanError */
 export async function planTerms(rest: RestClient, sessionId: string, plan: TaskPlan, choices: TaskChoices = {}): Promise<PlanTerms> {
   const [{ body: session }, { body: reported }, { body: ways }, agents, repositories] = await Promise.all([
@@ -78,8 +84,7 @@ export async function planTerms(rest: RestClient, sessionId: string, plan: TaskP
   const maxCost = costLimit(involved, choices.maxCost);
   const maxTotal = maxCost === undefined ? undefined : multiplied(maxCost, tasks.length);
   const listed = (names: string[]) => [...new Set(names)].join(", ");
-  const { maxRounds = 3, maxMinutes = 120, permissions = "routine" } = choices;
-  const limits = `${counted(maxRounds, "repair")} for each task, and ${counted(maxMinutes, "minute")} for each turn`;
+  const landing = { ...choices, ...(maxCost !== undefined && { maxCost }) };
   const way =
     choices.way ?? (tasks.every(({ request }) => request.source?.repositoryId === source.repositoryId) ? ways.landingWays?.[0] : undefined);
   const reviewers = listed(tasks.flatMap(({ reviewer }) => reviewer.map(({ title }) => title)));
@@ -89,18 +94,18 @@ export async function planTerms(rest: RestClient, sessionId: string, plan: TaskP
       tasks.map(({ author, request }) => `${author.title}${request.settings?.modeId ? ` in the mode ${request.settings.modeId}` : ""}`),
     ),
     Review: readerText(reviewers || undefined),
-    Permissions: PERMISSIONS[permissions],
-    Limits: limits,
+    Permissions: PERMISSIONS[choices.permissions ?? "routine"],
+    Limits: limitsText(landing),
     Cost:
-      maxCost === undefined || maxTotal === undefined
+      maxTotal === undefined
         ? `No limit, because ${listed(involved.filter((agent) => !isPriced(agent)).map(({ title }) => title))} has no price. Only repairs and time are limited.`
-        : `At most ${creditText(maxTotal)} in total, ${creditText(maxCost)} for each task`,
+        : `At most ${creditText(maxTotal)} in total.`,
   };
   const hasUnlanded = source.includeUncommitted || ((changes?.files ?? 0) > 0 && session.landing?.state !== "landed");
   return {
     sessionId,
     sessions: tasks.map(({ request }) => request),
-    landing: { ...choices, ...(maxCost !== undefined && { maxCost }), ...(way !== undefined && { way }) },
+    landing: { ...landing, ...(way !== undefined && { way }) },
     ...(maxTotal !== undefined && { maxTotal }),
     rows: Object.entries(rows).map(([label, value]) => ({ label, value })),
     warnings: hasUnlanded ? [`This session has changes that are not in ${base}. The tasks will not see them.`] : [],

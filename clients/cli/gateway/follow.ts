@@ -10,7 +10,7 @@ const RECONNECT_TIMEOUT_MS = 60_000;
 interface Followed<Work> {
   readonly read: () => PromiseLike<{ readonly body: Work }>;
   readonly isRunning: (work: Work) => boolean;
-  /** Returns the line that a terminal shows meanwhile. */
+  /** Returns the lines that a terminal shows meanwhile. */
   readonly progressOf: (work: Work) => string;
   /** Returns lines that are printed when they first appear. */
   readonly notesOf: (work: Work) => string[];
@@ -27,8 +27,9 @@ export async function follow<Work>(
   try {
     while (isRunning(work)) {
       const notes = notesOf(work);
-      showProgress("");
-      for (const note of notes) if (!shown.includes(note)) process.stderr.write(`${note}\n`);
+      const fresh = notes.filter((note) => !shown.includes(note));
+      if (fresh.length > 0) showProgress("");
+      for (const note of fresh) process.stderr.write(`${note}\n`);
       shown = notes;
       showProgress(progressOf(work));
       work = await poll(gateway, read);

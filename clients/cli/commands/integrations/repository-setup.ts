@@ -32,7 +32,7 @@ export const COMMANDS = [
       if (settings === undefined) throw new UsageError(`--package: the proposal has no package ${name}. Omit the option to list them.`);
       const code = acceptanceCode([proposal.hash, settings]);
       if (accept === undefined && !dismiss) {
-        const text = describe(proposal, settings, (await rest.repositories.read({ repositoryId })).body);
+        const text = describeSetup(proposal, settings, (await rest.repositories.read({ repositoryId })).body);
         return { json: { ...proposal, settings, code }, text, footer: `To save these settings, repeat the command with: --accept ${code}` };
       }
       if (!dismiss && accept !== code)
@@ -58,7 +58,12 @@ export const COMMANDS = [
   }),
 ];
 
-function describe({ file, problem, notes, choices, consent }: SetupProposal, settings: RepositorySetup, saved: Repository): string {
+/** Words a proposal, and the saved settings that it replaces. Pure. */
+export function describeSetup(
+  { file, problem, notes, choices, consent }: SetupProposal,
+  settings: RepositorySetup,
+  saved: Repository,
+): string {
   const row = (label: string, text: string) => label.padEnd(LABEL_WIDTH) + text.replaceAll("\n", `\n${" ".repeat(LABEL_WIDTH)}`);
   const rows = setupRows(settings, saved).flatMap(({ label, value, before }) => [
     row(label, value || "(none)"),

@@ -1,71 +1,92 @@
-import type { Landing } from "#sdk";
-import { isOpenLanding, landingSummary, remainingTests } from "../../../shared/landing.ts";
+import type { Landing, SessionActivity } from "#sdk";
+import { isBehindHold, isOpenLanding, landingSummary, remainingTests } from "../../../shared/landing.ts";
+import { pauseText } from "../../../shared/pause-text.ts";
 import { EXIT, type ExitCode } from "../../exit-codes.ts";
 import { sessionsAtWork } from "../../format/session-status.ts";
 import type { Clients } from "../../gateway/clients.ts";
 import { follow } from "../../gateway/follow.ts";
+import { showProgress } from "../../local-file.ts";
 import type { Result } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
 import { harmless } from "../../style.ts";
-import { landingRows, landingsResult, placeText, waitAdvice } from "./report.ts";
+import { followAdvice, landingRows, landingsResult, liveTable, placeText, waitAdvice } from "./report.ts";
 
-const INTERRUPTED = "\nThe landings that have begun continue. List them with: diminuendo landings";
+const INTERRUPTED = "\nThe landings that have begun continue. Follow them with: diminuendo landings follow";
+
+type Gateway = Pick<Clients, "rest" | "gateway">;
+
+/** Exit codes by the short IDs of the sessions for which the command has failed. */
+type Failures = Map<string, ExitCode>;
 
 /** Starts a landing for each session in order, and prints their steps until all have ended or are held. */
 export async function startAndFollow(
-  { rest, gateway }: Pick<Clients, "rest" | "gateway">,
+  clients: Gateway,
   sessionIds: readonly string[],
   start: (sessionId: string) => Promise<{ readonly body: Landing }>,
   waits: boolean,
 ): Promise<Result> {
-  process.once("SIGINT", () => {
-    process.stderr.write(`${INTERRUPTED}\n`);
-    process.kill(process.pid, "SIGINT");
-  });
-  const { failureOf } = await import("../../failure.ts");
-  const failures = new Map<string, ExitCode>();
-  const fail = (sessionId: string, error: unknown): [] => {
-    const { message, exitCode } = failureOf(error, gateway);
-    process.stderr.write(`${shortId(sessionId)}  ${message}\n`);
-    failures.set(shortId(sessionId), exitCode);
-    return [];
-  };
-  let landings: Landing[] = [];
-  let asking: string[] = [];
-  let advice: string | undefined;
+  const failures: Failures = new Map();
+  const landings: Landing[] = [];
+  process.once("SIGINT", interrupted);
   for (const id of sessionIds) {
     try {
       landings.push((await start(id)).body);
     } catch (error) {
       // Ctrl-C at a question sends no signal.
       if ((error as Error).name === "AbortError") return { warning: INTERRUPTED, exitCode: EXIT.interrupted };
-      fail(id, error);
+      await fail(clients, failures, id, error);
     }
   }
+  process.off("SIGINT", interrupted);
+  const result = await followLandings(clients, landings, { waits, failures });
+  const job = landings.find((each) => each.job !== undefined)?.job;
+  return job === undefined ? result : { ...result, footer: [result.footer, followAdvice(job)].filter(Boolean).join("\n") };
+}
+
+/**
+ * Prints the steps of landings until each has ended, is held or waits behind a held one.
+ *
+ * @param options with `showsTable`, a terminal gets a table that changes in place
+ */
+export async function followLandings(
+  { rest, gateway }: Gateway,
+  first: readonly Landing[],
+  { waits = true, showsTable = false, failures = new Map() }: { waits?: boolean; showsTable?: boolean; failures?: Failures },
+): Promise<Result> {
+  process.once("SIGINT", interrupted);
+  const hasTable = showsTable && process.stderr.isTTY;
+  let [landings, open] = [first, first];
+  let atWork: SessionActivity[] = [];
+  let advice: string | undefined;
   const readEnded = ({ sessionId, id: landingId }: Landing) =>
     rest.landings.read({ sessionId, landingId }).then(
       ({ body }) => body,
-      (error) => (error.code === "SESSION_NOT_FOUND" ? fail(sessionId, error) : Promise.reject(error)),
+      (error) => (error.code === "SESSION_NOT_FOUND" ? fail({ rest, gateway }, failures, sessionId, error) : Promise.reject(error)),
     );
   await follow(gateway, landings, {
     async read() {
       // One request for all of them stays within the rate limit.
-      const open = await Array.fromAsync(rest.landings.list({ open: true, limit: 100 }));
+      open = await Array.fromAsync(rest.landings.list({ open: true, limit: 100 }));
       const next = landings.map((each) => (isOpenLanding(each) ? (open.find(({ id }) => id === each.id) ?? readEnded(each)) : each));
       landings = (await Promise.all(next)).flat();
-      const atWork = landings.some(({ state }) => state === "repairing") ? await sessionsAtWork(rest) : [];
-      asking = sessionIds.filter((id) => atWork.some(({ session, pendingCount }) => session.id === id && pendingCount > 0));
+      atWork = landings.some(({ state }) => ["working", "repairing", "reviewing"].includes(state)) ? await sessionsAtWork(rest) : [];
       return { body: landings };
     },
-    isRunning: (all) => waits && all.some((each) => isOpenLanding(each) && each.state !== "held"),
-    progressOf: (all) => harmless(`${landingSummary(all)} ${remainingTests(all, Date.now())}`),
+    isRunning: (all) => waits && all.some((each) => isOpenLanding(each) && each.state !== "held" && !isBehindHold(each, open)),
+    progressOf(all) {
+      const summary = harmless(`${landingSummary(all)} ${remainingTests(all, Date.now())}`);
+      return hasTable ? liveTable(all, summary, process.stderr) : summary;
+    },
     notesOf(all) {
       advice ??= waitAdvice(all);
       // Otherwise each merge would print all that are merely queued again.
       const showsPlace = ({ message }: Landing) => all.length === 1 || message !== undefined;
+      const detailsOf = (each: Landing) => (showsPlace(each) ? [each.message, placeText(each)] : []);
+      // The table has no room for the reason of a hold.
+      const noted = hasTable ? all.filter(({ state }) => state === "held") : all;
       return [
-        ...landingRows(all, (each) => (showsPlace(each) ? [each.message, placeText(each)] : [])),
-        ...asking.map((id) => `A repair needs an answer: diminuendo chat --session ${shortId(id)}`),
+        ...noted.flatMap((each) => landingRows([each], detailsOf, !process.stderr.isTTY)),
+        ...atWork.flatMap((each) => agentNote(each, all) ?? []),
       ].concat(advice ?? []);
     },
   });
@@ -75,4 +96,27 @@ export async function startAndFollow(
   if (landings.length === 0) return { json: [], exitCode };
   const warning = `The command has failed for ${[...failures.keys()].join(", ")}; see above.`;
   return { ...landingsResult(landings), ...(failures.size > 0 && { warning }), exitCode };
+}
+
+/** Says that the agent of a landing or its reviewer needs an answer, or is paused; undefined otherwise. Pure. */
+function agentNote({ session, pendingCount, pause }: SessionActivity, landings: readonly Landing[]): string | undefined {
+  const landing = landings.find(({ sessionId }) => sessionId === session.id || sessionId === session.attemptOf);
+  if (landing === undefined) return undefined;
+  const id = shortId(session.id);
+  const who = landing.sessionId !== session.id ? "A reviewer" : landing.state === "working" ? "A task" : "A repair";
+  if (pendingCount > 0) return `${who} needs an answer: diminuendo chat --session ${id}`;
+  return pause && harmless(`${id}  ${pauseText(pause)}`);
+}
+
+function interrupted(): void {
+  process.stderr.write(`${INTERRUPTED}\n`);
+  process.kill(process.pid, "SIGINT");
+}
+
+async function fail({ gateway }: Gateway, failures: Failures, sessionId: string, error: unknown): Promise<[]> {
+  const { message, exitCode } = (await import("../../failure.ts")).failureOf(error, gateway);
+  showProgress("");
+  process.stderr.write(`${shortId(sessionId)}  ${message}\n`);
+  failures.set(shortId(sessionId), exitCode);
+  return [];
 }

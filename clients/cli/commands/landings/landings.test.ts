@@ -22,7 +22,7 @@ test("land sends its options, and does not wait with --no-wait", async () => {
   const words = "aaaa --way pull-request --rounds 0 --max-cost 5 --bot lint --stop-before-merge -m Fix --skip-hooks --no-wait";
   expect(await run("land", words, { landings: { create } })).toMatchObject({ exitCode: 0, text: expect.stringMatching(/Fix +queued/) });
   const body = { way: "pull_request", maxRounds: 0, maxCost: "5", bots: ["lint"], commitMessage: "Fix", skipHooks: true };
-  expect(create).toHaveBeenCalledWith({ sessionId: "aaaa", body: { ...body, stopBeforeMerge: true, allowNoChecks: false } });
+  expect(create).toHaveBeenCalledWith({ sessionId: "aaaa", body: { ...body, stopBeforeMerge: true } });
 });
 
 test.each([

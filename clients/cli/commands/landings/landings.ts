@@ -1,19 +1,22 @@
 import type { Landing, NewLanding, RestClient } from "#sdk";
 import { collect } from "../../../shared/collect.ts";
+import { jobLandings, stopJob } from "../../../shared/job-plan.ts";
+import { isOpenLanding } from "../../../shared/landing.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
-import { SKIP_OPTIONS, skippedSteps, TREE_OPTION, withLogin } from "../../options/commit-options.ts";
+import { TREE_OPTION, withLogin } from "../../options/commit-options.ts";
 import { SESSION } from "../../options/shared-options.ts";
 import { shortId } from "../../session-reference.ts";
 import { harmless } from "../../style.ts";
 import { createLanding } from "./create-landing.ts";
-import { startAndFollow } from "./follow.ts";
+import { followLandings, startAndFollow } from "./follow.ts";
+import { LANDING_OPTIONS, readLanding, SINGLE_OPTIONS } from "./landing-options.ts";
 import { landingResult, landingsResult } from "./report.ts";
 
 const APPROVAL = { ...TREE_OPTION, "no-wait": { about: "do not wait for the result" } } as const;
 
-const REVIEWER = { value: "AGENT", about: "agent that reads the new code of repairs for you (default: the repository's)" } as const;
+const JOB = { name: "JOB" } as const;
 
 const LIST = command({
   name: "landings list",
@@ -21,9 +24,11 @@ const LIST = command({
   example: "diminuendo landings list --open",
   options: {
     open: { about: "only those that are in progress, waiting or held" },
+    job: { value: "NAME", about: "only those of this job" },
     limit: { value: "N", about: "maximum number of landings (default: 50)", isCount: true },
   },
-  run: async ({ options: { open, limit = 50 }, rest }) => landingsResult(await collect(rest.landings.list({ open }), limit)),
+  run: async ({ options: { open, job, limit = 50 }, rest }) =>
+    landingsResult(await collect(rest.landings.list({ open, ...(job !== undefined && { job }) }), limit)),
 });
 
 export const COMMANDS = [
@@ -36,55 +41,39 @@ export const COMMANDS = [
     example: "diminuendo land $ID --rounds 2",
     arguments: [{ ...SESSION, isRest: true }],
     options: {
-      way: {
-        value: "WAY",
-        about: "folder, remote or pull-request (default: depends on the repository)",
-        choices: ["folder", "remote", "pull-request", "pull_request"],
-      },
-      rounds: { value: "N", about: "maximum number of repairs for each session; may be 0 (default: 3)" },
-      "max-cost": { value: "CREDITS", about: "credits that the repairs of each session and their reviews may cost" },
-      reviewer: REVIEWER,
-      permissions: {
-        value: "ANSWER",
-        about:
-          "routine, ask, allow or reject, during repairs (default: routine, which allows edits, reading git, and the repository's commands)",
-        choices: ["routine", "ask", "allow", "reject"],
-      },
-      message: { short: "m", value: "TEXT", about: "message of the commit (default: the agent's, or the session's name)" },
-      title: { value: "TEXT", about: "title of the pull request" },
-      body: { value: "TEXT", about: "description of the pull request in Markdown" },
-      "stop-before-merge": { about: "leave the pull request open once its checks have passed" },
-      "allow-no-checks": { about: "merge a pull request without checks, if the test command passes" },
-      bot: { multiple: true, value: "NAME", about: "also send this account's comments to the agent; can be repeated" },
+      ...LANDING_OPTIONS,
+      ...SINGLE_OPTIONS,
       "confirm-unread": {
         value: "TREE",
         about: "also approve what an earlier landing has left of a repair, as a previous call has shown it",
       },
-      ...SKIP_OPTIONS,
       ...APPROVAL,
     },
     confirmsDefault: true,
     run({ args, options, rest, gateway }) {
-      const { way, rounds, "max-cost": maxCost, permissions, message: commitMessage, title, body, tree, bot } = options;
-      const confirmUnread = options["confirm-unread"];
+      const { message: commitMessage, title, body, tree, "confirm-unread": confirmUnread } = options;
       const sessionIds = [...new Set(args)];
       if (sessionIds.length > 1 && (commitMessage ?? title ?? body ?? tree ?? confirmUnread) !== undefined)
         throw new UsageError("--message, --title, --body, --tree and --confirm-unread are for a single session.");
-      if (!/^\d+$/.test(rounds ?? "0")) throw new UsageError("--rounds must be 0 or a positive integer.");
       // JSON omits the undefined fields.
-      const request = {
-        ...{ way: way?.replace("-", "_"), maxCost, permissions, commitMessage, title, body, tree, confirmUnread, ...skippedSteps(options) },
-        ...(rounds !== undefined && { maxRounds: Number(rounds) }),
-        ...(bot.length > 0 && { bots: bot }),
-        reviewer: options.reviewer,
-        stopBeforeMerge: options["stop-before-merge"],
-        allowNoChecks: options["allow-no-checks"],
-      } as NewLanding;
+      const request = { ...readLanding(options), tree, confirmUnread } as NewLanding;
       const start = (sessionId: string) => withLogin(rest, sessionId, () => createLanding(rest, sessionId, request));
       return startAndFollow({ rest, gateway }, sessionIds, start, !options["no-wait"]);
     },
   }),
   LIST,
+  command({
+    name: "landings follow",
+    about: "follow the tasks of a job until each has ended, is held or waits behind a held one, and print a summary",
+    details:
+      "Without JOB, it follows all open landings and their jobs. If none is open, it shows the newest landing or its job. It exits like land.",
+    example: "diminuendo landings follow refunds",
+    arguments: [{ ...JOB, isOptional: true }],
+    async run({ args: [job], rest, gateway }) {
+      const landings = job === "" ? await currentLandings(rest) : await existingJob(rest, job);
+      return landings.length === 0 ? landingsResult([]) : followLandings({ rest, gateway }, landings, { showsTable: true });
+    },
+  }),
   command({
     name: "landings show",
     about: "show the steps of a session's landing, the output of failed tests, and the changes since the approval",
@@ -95,6 +84,7 @@ export const COMMANDS = [
   command({
     name: "landings approve",
     about: "approve the present files of a held landing, and continue it",
+    details: "If its task is not done, this approves no files. The agent starts or continues the task, and its limits begin again.",
     example: "diminuendo landings approve $ID",
     arguments: [SESSION],
     options: APPROVAL,
@@ -108,6 +98,7 @@ export const COMMANDS = [
   command({
     name: "landings reject",
     about: "undo the repair of a held landing, and let the agent try again with a comment",
+    details: "If no person has approved its files, as after a task, nothing is undone. The agent continues from the present files.",
     example: 'diminuendo landings reject $ID "Keep the new limit, and update the test"',
     arguments: [SESSION, { name: "COMMENT" }],
     options: { "no-wait": APPROVAL["no-wait"] },
@@ -159,10 +150,22 @@ export const COMMANDS = [
       return { json, warning, exitCode: EXIT.unfinished };
     },
   }),
+  command({
+    name: "landings stop-all",
+    about: "stop all tasks of a job; what has landed stays",
+    details: "It exits with 5 if a merge was sent already, and its result is not known yet.",
+    example: "diminuendo landings stop-all refunds",
+    arguments: [JOB],
+    async run({ args: [job], rest }) {
+      await stopJob(rest, job);
+      const landings = await existingJob(rest, job);
+      return { ...landingsResult(landings), exitCode: landings.some(isOpenLanding) ? EXIT.unfinished : EXIT.done };
+    },
+  }),
   {
     ...LIST,
     name: "landings",
-    about: "list the landings; see also landings show, approve, review, reject, retry and stop",
+    about: "list the landings; see also landings follow, show, approve, review, reject, retry and stop",
     example: "diminuendo landings",
   },
 ];
@@ -170,6 +173,21 @@ export const COMMANDS = [
 function stopNote({ sessionId, state, message, discardId }: Landing): string {
   const restore = discardId && `Restore the repair with: diminuendo sessions undo-discard ${shortId(sessionId)} ${discardId}`;
   return ["The landing has ended without a merge.", state === "stopped" && harmless(message ?? ""), restore].filter(Boolean).join("\n");
+}
+
+async function existingJob(rest: RestClient, job: string): Promise<Landing[]> {
+  const landings = await jobLandings(rest, job);
+  if (landings.length > 0) return landings;
+  const known = new Set((await collect(rest.landings.list({ limit: 100 }), 100)).flatMap((each) => each.job ?? []));
+  throw new CommandError(`No job is named "${job}".${known.size === 0 ? "" : ` The latest ones are:\n  ${[...known].join("\n  ")}`}`);
+}
+
+/** Returns the open landings, or else the newest one, each with the others of its job. */
+async function currentLandings(rest: RestClient): Promise<Landing[]> {
+  const open = (await Array.fromAsync(rest.landings.list({ open: true, limit: 100 }))).reverse();
+  const leads = open.length > 0 ? open : await collect(rest.landings.list({ limit: 1 }), 1);
+  const jobs = await Promise.all([...new Set(leads.flatMap(({ job }) => job ?? []))].map((job) => jobLandings(rest, job)));
+  return [...jobs.flat(), ...leads.filter(({ job }) => job === undefined)];
 }
 
 async function latest(rest: RestClient, sessionId: string): Promise<{ sessionId: string; landingId: string }> {

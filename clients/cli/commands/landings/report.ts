@@ -1,14 +1,16 @@
 import type { Landing, RestClient } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
 import { shellWord } from "../../../../packages/text-files/shell-words.ts";
-import { wrap } from "../../../../packages/text-files/wrap-text.ts";
+import { wrap, wrapLines } from "../../../../packages/text-files/wrap-text.ts";
 import {
   FIX_COMMAND_ADVICE,
+  isOpenLanding,
   landingDetail,
   landingFinding,
   landingPlace,
   landingStep,
   landingSummary,
+  latestLandings,
   remainingTests,
 } from "../../../shared/landing.ts";
 import type { Result } from "../../output.ts";
@@ -26,7 +28,7 @@ export function placeText(landing: Landing): string {
 
 /** Returns the commands for the first waiting landing; undefined if none waits. */
 export function waitAdvice(landings: readonly Landing[]): string | undefined {
-  const waiting = landings.find(({ state }) => state === "waiting");
+  const waiting = landings.find(({ state, reason }) => state === "waiting" && reason !== "other_tasks");
   if (waiting === undefined) return undefined;
   const id = shortId(waiting.sessionId);
   return `A waiting landing continues by itself.\nTest again now with: diminuendo landings retry ${id}\nOr stop with: diminuendo landings stop ${id}`;
@@ -36,28 +38,67 @@ function allDetails(landing: Landing): string[] {
   return [landingDetail(landing), `${placeText(landing)} ${remainingTests([landing], Date.now())}`.trim()];
 }
 
-/** Returns a row for each landing, with its details on indented lines below it. */
-export function landingRows(landings: readonly Landing[], detailsOf: (landing: Landing) => (string | undefined)[] = allDetails): string[] {
+/** Returns the command that follows a job, or all open landings. */
+export function followAdvice(job: string | undefined): string {
+  const command = "diminuendo landings follow";
+  return job === undefined ? `Follow it with: ${command}` : `Follow the job with: ${command} ${harmless(shellWord(job))}`;
+}
+
+/** Returns a row for each landing, with its details on indented lines below it, or else in the same line. */
+export function landingRows(
+  landings: readonly Landing[],
+  detailsOf: (landing: Landing) => (string | undefined)[] = allDetails,
+  isOneLine = false,
+): string[] {
   const rows = columns(landings.map((each) => [shortId(each.sessionId), oneLine(each.subject, SUBJECT_LENGTH), landingStep(each)])).split(
     "\n",
   );
   return landings.map((landing, index) => {
-    const detail = [...detailsOf(landing), landing.pullRequestUrl].flatMap((text) =>
-      text ? wrap(harmless(text).replace(/\s+/g, " "), DETAIL_WIDTH) : [],
-    );
-    return [rows[index], ...detail].join(`\n${INDENT}`);
+    const details = [...detailsOf(landing), landing.pullRequestUrl].flatMap((text) => (text ? harmless(text).replace(/\s+/g, " ") : []));
+    if (isOneLine) return [rows[index], ...details].join("  ");
+    return [rows[index], ...details.flatMap((text) => wrap(text, DETAIL_WIDTH))].join(`\n${INDENT}`);
   });
+}
+
+/** Returns one line for each landing, and a summary, which together fit into a terminal. Ended landings are omitted first. Pure. */
+export function liveTable(landings: readonly Landing[], summary: string, screen: { columns: number; rows: number }): string {
+  const footer = ["", ...wrap(summary.trim(), screen.columns - 1)];
+  const room = Math.max(1, screen.rows - footer.length - 1);
+  const shown = landings.length <= room ? landings : landings.filter(isOpenLanding).slice(0, room);
+  const subjectLength = Math.min(SUBJECT_LENGTH, Math.max(10, Math.floor(screen.columns / 3.5)));
+  const rows = shown.map((each) => {
+    const row = [shortId(each.sessionId), oneLine(each.subject, subjectLength), each.state.padEnd("repairing".length)];
+    return [...row, oneLine(landingDetail(each).replace(/^It waits /, ""), screen.columns)];
+  });
+  const lines = columns(rows).split("\n");
+  return [...lines.map((line) => (line.length < screen.columns ? line : `${line.slice(0, screen.columns - 2)}…`)), ...footer].join("\n");
+}
+
+/** Returns the command with which a person continues from a hold. */
+function holdAdvice({ sessionId, isTaskDue, reason }: Landing): string {
+  const id = shortId(sessionId);
+  if (!isTaskDue) return `Review it with: diminuendo landings show ${id}`;
+  return `${reason === "other_tasks" ? "Start it without the earlier task" : "Continue its task"} with: diminuendo landings approve ${id}`;
 }
 
 /** Returns a table of landings with their summary. */
 export function landingsResult(landings: readonly Landing[]): Result {
   if (landings.length === 0) return { json: [], note: "No landings." };
   const table = landingRows(landings).join("\n");
-  const latest = landings.filter((each) => each === landings.find(({ sessionId }) => sessionId === each.sessionId));
+  const latest = latestLandings(landings);
   const held = landings.filter(({ state }) => state === "held");
-  const reviews = held.map(({ sessionId }) => `Review it with: diminuendo landings show ${shortId(sessionId)}`);
-  const footer = reviews.concat(waitAdvice(landings) ?? []).join("\n");
-  return { json: landings, text: `${table}\n\n${harmless(landingSummary(latest))}`, ...(footer !== "" && { footer }) };
+  const footer = [...held.map(holdAdvice), waitAdvice(landings) ?? []].flat().join("\n");
+  return {
+    json: landings,
+    text: `${table}\n\n${wrapLines(harmless(landingSummary(latest)), process.stdout.columns)}`,
+    ...(footer !== "" && { footer }),
+  };
+}
+
+function taskLines({ task, job, after = [], changesTests = [] }: Landing): string[] {
+  const rows = { Job: job, After: after.map(shortId).join(", "), "May change": changesTests.join(", "), Task: task?.trimEnd() };
+  const lines = Object.entries(rows).flatMap(([label, text]) => (text ? `${label}: ${harmless(text).replaceAll("\n", "\n  ")}` : []));
+  return lines.length === 0 ? [] : ["", ...lines];
 }
 
 function findingLines({ findings, state }: Landing): string[] {
@@ -73,7 +114,11 @@ export async function landingResult(rest: RestClient, landing: Landing): Promise
   const steps = landing.steps.map(({ at, kind, text, output = "" }) =>
     `${utcSecond(at)}  ${kind.padEnd(8)}  ${text}\n${output}`.trimEnd().replaceAll("\n", "\n    "),
   );
-  const history = [...landingRows([landing]), "", ...steps.map(harmless), ...findingLines(landing)].join("\n");
+  const history = [...landingRows([landing]), ...taskLines(landing), "", ...steps.map(harmless), ...findingLines(landing)].join("\n");
+  const id = shortId(sessionId);
+  const stop = `\nOr stop with: diminuendo landings stop ${id}`;
+  if (landing.isTaskDue && landing.reason === "other_tasks")
+    return { json: landing, text: history, ...(state === "held" && { footer: `\n${holdAdvice(landing)}${stop}` }) };
   try {
     // After the merge, the scope `since` would count the repairs as changes of the base.
     if (state === "landed" && landing.repaired === undefined) return { json: landing, text: history };
@@ -86,10 +131,11 @@ export async function landingResult(rest: RestClient, landing: Landing): Promise
       ? "The removed conflict markers come from the merge with the base, not from the approved work.\n"
       : "";
     const text = `${history}\n\n${heading}:\n${markers}${marked(patch).trimEnd() || "None."}`;
-    const id = shortId(sessionId);
     const review = landing.reason === "unread" ? `\nLet a reviewer read it with: diminuendo landings review ${id} --reviewer AGENT` : "";
-    const reject = landing.round > 0 ? `\nLet the agent try again with: diminuendo landings reject ${id} COMMENT` : "";
-    const decisions = `\nContinue with: diminuendo landings approve ${id} --tree ${to}${review}${reject}\nOr stop with: diminuendo landings stop ${id}`;
+    const again = landing.isApprovedInAdvance ? "continue from these files" : landing.round > 0 && "try again";
+    const reject = again ? `\nLet the agent ${again} with: diminuendo landings reject ${id} COMMENT` : "";
+    const approve = landing.isTaskDue ? holdAdvice(landing) : `Continue with: diminuendo landings approve ${id} --tree ${to}`;
+    const decisions = `\n${approve}${review}${reject}${stop}`;
     const footer = state === "held" ? (await fixAdvice(rest, landing)) + decisions : waitAdvice([landing]);
     return { json: { ...landing, tree: to, patch }, text, ...(footer !== undefined && { footer }) };
   } catch (error) {
