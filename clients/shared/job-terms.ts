@@ -127,11 +127,11 @@ function isPriced({ pricing }: Agent): boolean {
 }
 
 function costLimit(agents: readonly Agent[], chosen: string | undefined): string | undefined {
-  const free = agents.find((agent) => !isPriced(agent));
+  const free = agents.find(({ pricing }) => pricing === undefined);
   if (chosen !== undefined && !new RegExp(SCALARS.CreditAmount.pattern).test(chosen))
     throw new PlanError(`The cost limit must be a positive number of credits, not ${chosen}.`);
   if (chosen !== undefined && free !== undefined) throw new PlanError(`${free.title} has no price, so its cost cannot be limited.`);
-  if (chosen !== undefined || free !== undefined) return chosen;
+  if (chosen !== undefined || free !== undefined || !agents.some(isPriced)) return chosen;
   const [highest = "0"] = agents.map(({ pricing }) => pricing?.reserve ?? "0").sort((a, b) => Number(b) - Number(a));
   return multiplied(highest, RESERVES_PER_TASK);
 }
