@@ -71,6 +71,9 @@ test("an agent without a price has no cost limit, and rejects one", async () => 
   await expect(planTerms(rest, "s", PLAN, { reviewer: "free", maxCost: "1" })).rejects.toThrow("Free has no price");
 });
 
+test("a way that the repository lacks fails before the approval", () =>
+  expect(planTerms(gateway().rest, "s", PLAN, { way: "remote" })).rejects.toThrow("offers: folder"));
+
 test("a repeated start adds only the missing tasks, and one after a stop is a new job", async () => {
   const { rest, sessions, landings, failures } = gateway();
   const start = async () => startPlan(rest, PLAN, await planTerms(rest, "s", PLAN));

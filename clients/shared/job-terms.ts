@@ -85,8 +85,11 @@ export async function planTerms(rest: RestClient, sessionId: string, plan: TaskP
   const maxTotal = maxCost === undefined ? undefined : multiplied(maxCost, tasks.length);
   const listed = (names: string[]) => [...new Set(names)].join(", ");
   const landing = { ...choices, ...(maxCost !== undefined && { maxCost }) };
-  const way =
-    choices.way ?? (tasks.every(({ request }) => request.source?.repositoryId === source.repositoryId) ? ways.landingWays?.[0] : undefined);
+  // The ways of another repository are known only once it has a session.
+  const offered = tasks.every(({ request }) => request.source?.repositoryId === source.repositoryId) ? ways.landingWays : undefined;
+  const way = choices.way ?? offered?.[0];
+  if (way !== undefined && offered?.includes(way) === false)
+    throw new PlanError(`The tasks cannot land by the way ${way}. The repository offers: ${offered.join(", ")}.`);
   const reviewers = listed(tasks.flatMap(({ reviewer }) => reviewer.map(({ title }) => title)));
   const rows = {
     "Lands in": `${listed(tasks.map(({ target }) => target))}${way === undefined ? "" : `, ${WAYS[way]}`}`,
