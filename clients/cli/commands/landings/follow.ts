@@ -6,7 +6,7 @@ import { sessionsAtWork } from "../../format/session-status.ts";
 import type { Clients } from "../../gateway/clients.ts";
 import { follow } from "../../gateway/follow.ts";
 import { showProgress } from "../../local-file.ts";
-import type { Result } from "../../output.ts";
+import { printMessage, type Result } from "../../output.ts";
 import { shortId } from "../../session-reference.ts";
 import { harmless } from "../../style.ts";
 import { followAdvice, landingRows, landingsResult, liveTable, placeText, waitAdvice } from "./report.ts";
@@ -109,7 +109,7 @@ function agentNote({ session, pendingCount, pause }: SessionActivity, landings: 
 }
 
 function interrupted(): void {
-  process.stderr.write(`${INTERRUPTED}\n`);
+  printMessage(INTERRUPTED);
   process.kill(process.pid, "SIGINT");
 }
 

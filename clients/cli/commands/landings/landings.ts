@@ -187,7 +187,7 @@ async function currentLandings(rest: RestClient): Promise<Landing[]> {
   const open = (await Array.fromAsync(rest.landings.list({ open: true, limit: 100 }))).reverse();
   const leads = open.length > 0 ? open : await collect(rest.landings.list({ limit: 1 }), 1);
   const jobs = await Promise.all([...new Set(leads.flatMap(({ job }) => job ?? []))].map((job) => jobLandings(rest, job)));
-  return [...jobs.flat(), ...leads.filter(({ job }) => job === undefined)];
+  return [...jobs.flat(), ...leads.filter(({ job }) => job === undefined)].sort((a, b) => a.createdAt.localeCompare(b.createdAt));
 }
 
 async function latest(rest: RestClient, sessionId: string): Promise<{ sessionId: string; landingId: string }> {

@@ -1,5 +1,6 @@
 import type { Answer, PendingRequest, RestClient, SessionActivity } from "#sdk";
 import { wrapLines } from "../../../../packages/text-files/wrap-text.ts";
+import { isOpenLanding } from "../../../shared/landing.ts";
 import { pauseText } from "../../../shared/pause-text.ts";
 import { command } from "../../command.ts";
 import { askToConfirm, isInteractive } from "../../confirmation.ts";
@@ -82,7 +83,10 @@ function isRunning(activity: SessionActivity | undefined): boolean {
 
 async function lastTurnResult(rest: RestClient, sessionId: string): Promise<Result> {
   const [last] = (await rest.sessions.messages({ sessionId, limit: 1 })).body.items;
-  if (last?.role !== "agent") throw new CommandError("The session has no finished turn.");
+  if (last?.role !== "agent") {
+    const isLanding = isOpenLanding((await rest.sessions.read({ sessionId })).body.landing);
+    throw new CommandError(`The session has no finished turn.${isLanding ? " Follow its task with: diminuendo landings follow" : ""}`);
+  }
   const { turnId, stopReason, emptyReason, separatedText: text = last.text } = last;
   const json = { sessionId, turnId, outcome: stopReason === "stopped" ? "stopped" : "complete", stopReason, text };
   const shown = process.stdout.isTTY ? await answerWithChanges(rest, sessionId, text) : text;
