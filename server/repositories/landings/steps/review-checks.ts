@@ -35,13 +35,13 @@ export async function checkBeforeReview(step: Step): Promise<LandingEvent> {
   const [{ id, sessionId, work, approval }, { unread }] = [landing, candidateOf(landing)];
   if (unread === undefined) return { type: "unchanged" };
   await expectKnownTests(step, unread);
-  await checkTestFiles(step, unread);
+  const hasOtherTests = await checkTestFiles(step, unread);
   if (approval.tests.command === null) return { type: "unchanged" };
   const [{ tenantId }, group] = [key, `${id}.${key.step}`];
   const request = { tenantId, sessionId, checkpoint: work.checkpoint, settings: approval.tests, group, signal };
   return withTestRuns(parts, request, async (run) => {
     const runs = new CandidateRuns(step, run);
-    const message = await approvedTestsProblem(step, runs, unread);
+    const message = await approvedTestsProblem(step, runs, unread, hasOtherTests);
     if (message !== null) return { type: "held", reason: "tests_changed", message, notes: runs.notes };
     return { type: "unchanged", newTests: isAllUnread(landing) ? await runNewTests(step, runs, unread) : undefined };
   });
@@ -58,14 +58,20 @@ async function expectKnownTests({ landing, workspace }: Step, { from }: Unread):
 }
 
 /** Runs the approved tests on the new code. As many must pass as on the two sides together, since code can end a run early. */
-async function approvedTestsProblem({ key, landing, workspace }: Step, runs: CandidateRuns, { from, to }: Unread): Promise<string | null> {
+async function approvedTestsProblem(
+  { key, landing, workspace }: Step,
+  runs: CandidateRuns,
+  { from, to }: Unread,
+  hasOtherTests: boolean,
+): Promise<string | null> {
   const [store, cleared, { base }] = [await workspace.store(), clearedOf(landing), candidateOf(landing)];
   const [{ git }, isAllowed, isTest] = [store, allowedPaths(landing), testPathMatcher(landing.approval.tests.paths ?? [])];
   const changes = await changedPaths(git, from, to);
   const allowed = changes.filter(({ path }) => isAllowed(path));
   // A test that may change can import a new file beside it.
   const added = changes.filter(({ path, before }) => before === null && isTest(path) && !LOADED_BY_NAME.test(path));
-  const tests = allowed.length === 0 ? from : await overlay(store, from, [...allowed, ...added]);
+  // The run of the merge is remembered.
+  const tests = !hasOtherTests ? to : allowed.length === 0 ? from : await overlay(store, from, [...allowed, ...added]);
   const summary = landing.approval.isInAdvance ? "The existing tests fail on the new code" : "The approved tests fail on the repaired code";
   const { run, failure } = await runs.test(summary, to, tests);
   if (failure !== undefined) return failure.text;
@@ -90,8 +96,8 @@ async function runNewTests({ key, landing, workspace }: Step, runs: CandidateRun
   return { failWithoutChange: run.status === "failed", ...(failures > 0 && { failures }) };
 }
 
-/** @throws Hold for a change of tests or their settings that no test run can justify */
-export async function checkTestFiles(step: Step, unread: Unread): Promise<void> {
+/** Returns whether the new code changes tests or their settings. @throws Hold for a change that no test run can justify */
+export async function checkTestFiles(step: Step, unread: Unread): Promise<boolean> {
   const { parts, landing, workspace, key } = step;
   const [{ sessionId, approval }, { from, to, paths }] = [landing, unread];
   const diff = await CheckpointDiff.open(parts.storage.layout, { sessionId, checkpoint: from }, { sessionId, checkpoint: to });
@@ -117,6 +123,7 @@ export async function checkTestFiles(step: Step, unread: Unread): Promise<void> 
   const canRun = approval.tests.command !== null && landing.failedChecks.length === 0;
   const unproven = [...rewritten(inline), ...(canRun ? [] : [...rewritten(ofTests), ...withRole("settings")])];
   holdFor("tests_changed", "changed tests or settings whose approved version the gateway cannot run:", unproven);
+  return paths.some(isRestored);
 }
 
 /** Returns a function that checks whether `changesTests` names a file. */
