@@ -7432,7 +7432,8 @@ type Landing struct {
 	Way LandingWay `json:"way"`
 	// Branch that gets the work.
 	Base string `json:"base"`
-	// Checkpoint of the last approval. Until the merge, the scope `since` of the session's changes shows what has changed since.
+	// Checkpoint of the last approval. Until the merge, the scope `since` of the session's changes shows what has changed since. With
+	// `isApprovedInAdvance`, no person has read these files either, so show all changes of the session.
 	ApprovedCheckpoint string `json:"approvedCheckpoint"`
 	// Commit of the base that has the tested files. Present once it has landed, unless others have merged the work.
 	Commit *string `json:"commit,omitzero"`

@@ -201,7 +201,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
     case "repair_paused":
       if (event.message !== undefined) landing.waiting = undefined;
       landing.isPaused = event.message !== undefined;
-      landing.message = safeMessage(event.message ?? landing.repair?.summary ?? "") || undefined;
+      landing.message = landing.phase === "work" ? event.message : safeMessage(event.message ?? landing.repair?.summary ?? "");
       landing.waitsFor = undefined;
       break;
     case "spent":

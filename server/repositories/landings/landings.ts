@@ -5,13 +5,13 @@ import { GatewayError, invalidField } from "../../core/request/gateway-error.ts"
 import { found } from "../../core/request/resource.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
-import { excerpt, inOneLine } from "../../core/util/text.ts";
 import { memberCall, requesterOf } from "../../sessions/api/background/member-call.ts";
 import { reportingGitErrors } from "../../sessions/changes/diffs.ts";
 import { gitProblem } from "../../sessions/git/git-version.ts";
 import type { Intervention } from "../../sessions/runtime/session-projection.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
+import { DEFAULT_NAME, promptTitle } from "../../sessions/session-naming.ts";
 import { isFinalLandingState } from "../../sessions/session-record.ts";
 import { notPushed } from "../deliveries/commit-work.ts";
 import { checkCommitMessage } from "../deliveries/commits-operations.ts";
@@ -44,8 +44,6 @@ interface Undoing {
   readonly discardId?: string;
 }
 
-/** Length of the subject of a task that is not done. */
-const MAX_SUBJECT = 72;
 const INTERVENTIONS: Readonly<Record<Intervention["type"], string>> = {
   turn_started: "A new prompt has ended the landing.",
   steered: "Guidance for the agent has ended the landing.",
@@ -76,7 +74,7 @@ export class Landings {
       session.assertChangeable();
       const ofGit = await gitProblem();
       if (ofGit !== null) throw new GatewayError("INVALID_STATE", ofGit);
-      const { id: sessionId, source, pullRequest } = session.record;
+      const { id: sessionId, name, source, pullRequest } = session.record;
       const latest = await store.latest(membership.tenantId, sessionId);
       if (latest?.phase === "held") throw new GatewayError("INVALID_STATE", "The session has a held landing. Approve or stop that one.");
       if (latest !== null && !hasEnded(latest.phase))
@@ -84,7 +82,7 @@ export class Landings {
       const way = await this.#wayFor(call, request);
       const open = way === "pull_request" && pullRequest?.state === "open" ? pullRequest : null;
       const needsDraft = chosen.commitMessage === undefined;
-      const commitMessage = chosen.commitMessage ?? excerpt(inOneLine(session.record.name ?? task ?? ""), MAX_SUBJECT);
+      const commitMessage = chosen.commitMessage ?? ((name === DEFAULT_NAME && promptTitle(task ?? "")) || name);
       const reviewer = await this.#reviewerFor(call, request, isInAdvance);
       const options = { ...chosen, commitMessage, ...omitUndefined({ reviewer }) };
       const terms = { id: randomUUID(), repositoryId: source?.repositoryId ?? "", way, base: open?.base ?? source?.ref ?? "", options };
@@ -98,6 +96,7 @@ export class Landings {
       const facts = { sessionId, needsDraft: needsDraft && task !== undefined, ...omitUndefined({ automationId, earlierPullRequest }) };
       const landing = beginLanding({ ...terms, ...facts, approval }, now());
       await store.insert(membership.tenantId, landing, { actor, ...(also && { also }) });
+      if (task !== undefined) await this.#parts.sessions.sessions.nameAfter(task, session, membership.tenantId);
       return landing;
     });
   }

@@ -5351,7 +5351,10 @@ export interface Landing {
   way: LandingWay;
   /** Branch that gets the work. */
   base: string;
-  /** Checkpoint of the last approval. Until the merge, the scope `since` of the session's changes shows what has changed since. */
+  /**
+   * Checkpoint of the last approval. Until the merge, the scope `since` of the session's changes shows what has changed since. With
+   * `isApprovedInAdvance`, no person has read these files either, so show all changes of the session.
+   */
   approvedCheckpoint: GitObjectId;
   /** Commit of the base that has the tested files. Present once it has landed, unless others have merged the work. */
   commit?: GitObjectId;

@@ -62,7 +62,7 @@ test.for<[string, string, string | null, { work?: string; base?: string; command
   const store = { git, path, mergeRules: async () => DEFAULT_RULES };
   const step = {
     parts: { storage: { layout: { checkpoints: () => path } } },
-    landing: { approval: { head, tests: { command, paths: null } }, candidate: { base: { commit: tip } }, failedChecks },
+    landing: { approval: { head, tests: { command, paths: null } }, options: {}, candidate: { base: { commit: tip } }, failedChecks },
     workspace: { store: async () => store },
     key: { tenantId: "acme" },
   };

@@ -1,15 +1,17 @@
 import { expect, test } from "vitest";
 import { stub } from "../../../core/request/testing/access-checks.ts";
-import { checkTasks, isAtRest } from "./task-order.ts";
+import type { StoredLanding } from "../stored-landing.ts";
+import { checkTasks, isAtRest, type Predecessor } from "./task-order.ts";
 
-const task = (fields: object = {}) =>
+const task = (fields: object = {}): StoredLanding =>
   stub({ phase: "await_tasks", isTaskDue: true, repositoryId: "shop", options: {}, approval: { requester: { userId: "ada" } }, ...fields });
-const session = (landing: object | null, record: object = {}) => ({
-  landing: landing && { work: { head: "head" }, ...landing },
-  record: { createdBy: "ada", visibility: "tenant", members: [], source: { repositoryId: "shop" }, pullRequest: null, ...record },
-});
+const session = (landing: object | null, record: object = {}): Predecessor =>
+  stub({
+    landing: landing && { work: { head: "head" }, ...landing },
+    record: { createdBy: "ada", visibility: "tenant", members: [], source: { repositoryId: "shop" }, pullRequest: null, ...record },
+  });
 const pull = (state: string) => ({ pullRequest: { state, number: 7, commit: "pushed" } });
-const check = (all: Record<string, object>, awaited = ["a"]) => checkTasks([task({ awaited })], new Map(Object.entries(all)))[0]?.[1];
+const check = (all: Record<string, Predecessor>, awaited = ["a"]) => checkTasks([task({ awaited })], new Map(Object.entries(all)))[0]?.[1];
 
 test.each([
   ["a landing", session({ phase: "landed", commit: "merge" }), ["merge"]],

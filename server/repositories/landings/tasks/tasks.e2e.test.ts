@@ -23,6 +23,7 @@ test("a task starts on the landed code of those before it, also of another repos
   expect(await api.land(second, body)).toMatchObject({ ...body, state: "waiting", reason: "other_tasks", isTaskDue: true });
   await gates.reached("first");
   expect(await api.latest(first)).toMatchObject({ state: "working", isApprovedInAdvance: true });
+  expect(await api.latest(first)).not.toHaveProperty("message");
   expect(await api.until(other)).toMatchObject({ state: "landed", isUnread: true });
   await expect.poll(() => api.latest(second)).toMatchObject({ waitsFor: first, message: `It waits for ${first.slice(0, 8)}.` });
   expect(await api.retry(second)).toMatchObject({ code: "INVALID_STATE" });
@@ -88,6 +89,7 @@ test("a stopped predecessor holds the next task until it is landing again, or th
   const first = await task("true");
   const [second, third] = [await task("echo 2 > two.txt", { after: [first] }), await task("echo 3 > three.txt", { after: [first] })];
   const last = await task("cat two.txt one.txt > all.txt", { after: [second] });
+  expect(await api.call("GET", `/sessions/${last}`)).toMatchObject({ name: "cat two.txt one.txt > all.txt" });
   await expect
     .poll(() => api.latest(last))
     .toMatchObject({ state: "waiting", waitsFor: first, message: expect.stringContaining("is held") });
@@ -99,7 +101,7 @@ test("a stopped predecessor holds the next task until it is landing again, or th
   await api.approve(third);
   expect(await api.until(third)).toMatchObject({ state: "landed" });
 
-  expect(await api.land(first, { after: [last] })).toMatchObject({ details: [{ path: "/body/after/0" }] });
+  expect(await api.call("POST", `/sessions/${first}/landings`, { after: [last] })).toMatchObject({ details: [{ path: "/body/after/0" }] });
   await api.land(first);
   expect(await api.until(last, ["landed"])).toMatchObject({ repairs: 0 });
   expect(await sh(api.folder, "cat all.txt")).toBe("2\n1");
@@ -121,6 +123,7 @@ test("options that would be ignored, and sessions that cannot land, start nothin
   const { repositoryId, ...api } = await startReviewedLanding();
   const { id } = await api.post("/sessions", { agentType: "author", source: { repositoryId } });
   const { id: chat } = await api.post("/sessions", { agentType: "author" });
+  const land = (body: object) => api.call("POST", `/sessions/${id}/landings`, body);
   const bodies = {
     "/tree": { task: "x", tree: "a".repeat(40) },
     "/task": { task: " " },
@@ -129,8 +132,7 @@ test("options that would be ignored, and sessions that cannot land, start nothin
     "/maxCost": { task: "x", maxCost: "1" },
     "/after/0": { task: "x", after: [chat] },
   };
-  for (const [path, body] of Object.entries(bodies))
-    expect(await api.land(id, body)).toMatchObject({ details: [{ path: `/body${path}` }] });
-  for (const after of [id, crypto.randomUUID()]) expect(await api.land(id, { task: "x", after: [after] })).toMatchObject({ status: 400 });
+  for (const [path, body] of Object.entries(bodies)) expect(await land(body)).toMatchObject({ details: [{ path: `/body${path}` }] });
+  for (const after of [id, crypto.randomUUID()]) expect(await land({ task: "x", after: [after] })).toMatchObject({ status: 400 });
   expect(await api.latest(id)).toBeUndefined();
 });

@@ -7731,7 +7731,9 @@ class Landing(TypedDict):
     base: str
     """Branch that gets the work."""
     approvedCheckpoint: GitObjectId
-    """Checkpoint of the last approval. Until the merge, the scope `since` of the session's changes shows what has changed since."""
+    """Checkpoint of the last approval. Until the merge, the scope `since` of the session's changes shows what has changed since. With
+    `isApprovedInAdvance`, no person has read these files either, so show all changes of the session.
+    """
     commit: NotRequired[GitObjectId]
     """Commit of the base that has the tested files. Present once it has landed, unless others have merged the work."""
     repaired: NotRequired[dict[str, Any]]

@@ -46,7 +46,8 @@ import java.util.List;
  * <li>{@code pull_request}: it opens or updates a pull request, and merges that.
  * </ul> See {@link LandingWay}.
  * @param base Branch that gets the work.
- * @param approvedCheckpoint Checkpoint of the last approval. Until the merge, the scope {@code since} of the session's changes shows what has changed since.
+ * @param approvedCheckpoint Checkpoint of the last approval. Until the merge, the scope {@code since} of the session's changes shows what has changed since. With
+ * {@code isApprovedInAdvance}, no person has read these files either, so show all changes of the session.
  * @param commit Commit of the base that has the tested files. Present once it has landed, unless others have merged the work. Optional.
  * @param repaired Present if it has landed with repairs since the last approval: the trees without and with them, for a diff or patch of the session. Optional.
  * @param unread Present while its task or its repairs have new code that nobody has read. A diff or patch of the session between the two trees shows only that. Optional.
@@ -208,7 +209,10 @@ public record Landing(
     public Builder way(String value) { this.way = value; return this; }
     /** Branch that gets the work. */
     public Builder base(String value) { this.base = value; return this; }
-    /** Checkpoint of the last approval. Until the merge, the scope {@code since} of the session's changes shows what has changed since. */
+    /**
+     * Checkpoint of the last approval. Until the merge, the scope {@code since} of the session's changes shows what has changed since. With
+     * {@code isApprovedInAdvance}, no person has read these files either, so show all changes of the session.
+     */
     public Builder approvedCheckpoint(String value) { this.approvedCheckpoint = value; return this; }
     /** Commit of the base that has the tested files. Present once it has landed, unless others have merged the work. Optional. */
     public Builder commit(String value) { this.commit = value; return this; }
