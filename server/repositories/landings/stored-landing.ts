@@ -182,7 +182,7 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   needsDraft?: boolean;
   /** The sessions of `options.after` that have not landed yet. */
   awaited?: readonly string[] | undefined;
-  /** Those that have landed in the same repository, until the base was seen to contain them. */
+  /** The work of predecessors in the same repository, until the base was seen to contain it. */
   needed?: readonly LandedWork[] | undefined;
   /** The session for which it waits or is held. */
   waitsFor?: string | undefined;
