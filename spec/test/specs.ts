@@ -6,6 +6,7 @@ import { Archive } from "../../generated/gateway/archive-validators.js";
 import * as bodies from "../../generated/gateway/body-validators.js";
 import * as configuration from "../../generated/gateway/config-validators.js";
 import * as methods from "../../generated/gateway/method-validators.js";
+import { TaskPlan } from "../../generated/gateway/plan-validators.js";
 import * as messages from "../../generated/gateway/validators.js";
 import type { Validator } from "../../generated/runtime/validation.ts";
 import { CONCORDANCE } from "./concordance-model.ts";
@@ -89,7 +90,7 @@ const GATEWAY_SPEC = new Spec(
       ...GATEWAY.notifications.map(({ params }) => params),
     ],
   },
-  { byType: [messages, methods, configuration, { Archive }], bodies },
+  { byType: [messages, methods, configuration, { Archive, TaskPlan }], bodies },
 );
 
 const CONCORDANCE_SPEC = new Spec(
