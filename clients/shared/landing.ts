@@ -41,7 +41,8 @@ export function landingDetail(landing: Landing): string {
     .trim();
 }
 
-function newTestsText({ newTests }: Landing): string {
+/** Says whether the new tests of a task fail without its change. Empty if they have not run. Pure. */
+export function newTestsText({ newTests }: Landing): string {
   if (newTests === undefined) return "";
   if (!newTests.failWithoutChange) return "Its new tests also pass without it.";
   return `${newTests.failures ? counted(newTests.failures, "new test fails", "new tests fail") : "Its new tests fail"} without it.`;

@@ -18,7 +18,7 @@ import { agentChoices } from "../shell/features-in-use.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice, entriesOf } from "../ui/fields.tsx";
-import { Problem } from "../ui/form.tsx";
+import { Problem, valuesOf } from "../ui/form.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 
@@ -125,8 +125,7 @@ function AttemptFields({ rows, onChange }: { rows: readonly AttemptRow[]; onChan
       {rows.map(({ key, attempt: { agentType, settings } }, index) => {
         const choices = agentChoices(agentType);
         const replace = (attempt: AttemptRow["attempt"]) => onChange(rows.with(index, { key, attempt }));
-        const read = (form: HTMLFormElement) =>
-          settingsIn(Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value)])));
+        const read = (form: HTMLFormElement) => settingsIn(valuesOf(new FormData(form)));
         const remove = () => {
           onChange(rows.toSpliced(index, 1));
           add.current?.focus();

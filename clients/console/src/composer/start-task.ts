@@ -8,6 +8,9 @@ import { put } from "../gateway/sessions.ts";
 /** A session whose first prompt was rejected, and that the person may not delete. The next task uses it. */
 let unused: Session | null = null;
 
+/** An error of a first prompt that has certainly not reached the gateway. */
+export class NotStarted extends Error {}
+
 /** Agent, settings, MCP servers, repository and project of a new session. */
 export type TaskOptions = Pick<
   NewSession,
@@ -31,9 +34,10 @@ export async function startTask(taskOptions: TaskOptions, sendPrompt: (sessionId
     await sendPrompt(sessionId);
   } catch (error) {
     // After other errors the agent may be at work.
-    if (error instanceof GatewayError) {
+    if (error instanceof GatewayError || error instanceof NotStarted) {
       if (may("session:delete") || may("session:delete_own")) await client.deleteSession({ sessionId }).catch(() => undefined);
       else if (isPlain) unused = session;
+      else if (may("session:archive")) await client.archiveSession({ sessionId }).catch(() => undefined);
     }
     throw error;
   }

@@ -7,6 +7,7 @@ const load = () => import("../review/session-parts.ts");
 
 export const DeliveryButton = lazy(async () => (await import("../review/delivery/delivery-button.tsx")).DeliveryButton, true);
 export const LandingBar = lazy(async () => (await load()).LandingBar, true);
+export const TaskNote = lazy(async () => (await load()).TaskNote, true);
 export const RepositoryLine = lazy(async () => (await load()).RepositoryLine, true);
 export const StartNote = lazy(async () => (await load()).StartNote, true);
 export const RepositoryNotes = lazy(async () => (await load()).RepositoryNotes, true);

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import type { Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
+import { isOpenLanding } from "../../../shared/landing.ts";
 import { backgroundText } from "../../../shared/turn-text.ts";
 import { Elapsed } from "../content/elapsed.tsx";
 import { visibleText } from "../content/visible-text.tsx";
@@ -31,6 +32,7 @@ const loadSharing = async () => (await import("../sharing/sharing-dialog.tsx")).
 const EditorItems = lazy(async () => (await import("../content/editor-items.tsx")).EditorItems, true);
 const AgentItem = lazy(async () => (await import("../terminal/agent-item.tsx")).AgentItem, true);
 const loadHosts = async () => (await import("../hosts/hosts-dialog.tsx")).HostsDialog;
+const SplitDialog = lazy(async () => (await import("../landings/split-dialog.tsx")).SplitDialog, true);
 const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
 
 interface HeaderProps {
@@ -42,7 +44,7 @@ interface HeaderProps {
 
 /** Name and state of a session, its pages, and what can be done with it. */
 export function SessionHeader({ session, view, changes, pane }: HeaderProps): JSX.Element {
-  const { task, show, close: onClose } = useDialog<"name" | "skills" | "mcp" | "hosts" | "sharing">();
+  const { task, show, close: onClose } = useDialog<"name" | "skills" | "mcp" | "hosts" | "sharing" | "split">();
   const { id: sessionId, name, agentType, archived } = session;
   const agent = agents.value?.find((one) => one.agentType === agentType);
   return (
@@ -93,6 +95,9 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
             New conversation
           </MenuItem>
         )}
+        {session.source !== undefined && mayChange(session) && may("session:create") && !isOpenLanding(session.landing) && (
+          <MenuItem onClick={() => show("split")}>Split into tasks</MenuItem>
+        )}
         {may("session:write") && <MenuItem onClick={() => show("name")}>Rename</MenuItem>}
         {(showsSharing.value || session.visibility === "private") && <MenuItem onClick={() => show("sharing")}>Who can see it</MenuItem>}
         {may("skill:read") && <MenuItem onClick={() => show("skills")}>Skills</MenuItem>}
@@ -120,6 +125,7 @@ export function SessionHeader({ session, view, changes, pane }: HeaderProps): JS
         <Icon name="panel" size={18} />
       </IconButton>
       {session.landing !== undefined && <LandingBar key={session.landing.id} session={session} landing={session.landing} />}
+      {task === "split" && <SplitDialog key={sessionId} session={session} onClose={onClose} />}
       {task === "skills" && <Lazy load={loadSkills} properties={{ sessionId, onClose }} />}
       {task === "sharing" && <Lazy load={loadSharing} properties={{ session, onClose }} />}
       {task === "hosts" && <Lazy load={loadHosts} properties={{ sessionId, onClose }} />}

@@ -44,7 +44,7 @@ import { Skeleton } from "../ui/status.tsx";
 import { clearing, forking } from "./continuing.ts";
 import { endingOf } from "./ending.ts";
 import { QueueList } from "./queue-list.tsx";
-import { hasRepository, preloadReview, RepositoryNotes, StartNote, WorkspaceLines } from "./repository-parts.ts";
+import { hasRepository, preloadReview, RepositoryNotes, StartNote, TaskNote, WorkspaceLines } from "./repository-parts.ts";
 import { RequestDock } from "./request-dock.tsx";
 import { Scroller } from "./scroller.tsx";
 import { SessionHeader } from "./session-header.tsx";
@@ -188,7 +188,7 @@ function Content({ route, opened, view, showsChanges }: ContentProps): JSX.Eleme
         <Failure message={`Earlier turns were not loaded. ${earlierProblem.message}`} onRetry={() => void opened.loadEarlier()} />
       )}
       {session !== undefined && hasRepository(session) && <StartNote session={session} />}
-      {view.turns.length === 0 && <p class="empty">Nothing has happened here yet.</p>}
+      {turns.length === 0 && (session?.landing ? <TaskNote session={session} /> : <p class="empty">Nothing has happened here yet.</p>)}
       {turns.flatMap((turn, index) => [
         linesBefore(index),
         <Turn

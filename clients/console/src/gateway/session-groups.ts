@@ -79,7 +79,8 @@ export function sessionPlace({ source, cwd }: Session): SessionPlace | null {
 
 /** Returns the page on which a session opens: its changes if they wait for an approval. Pure. */
 export function firstPage({ id: sessionId, landing }: Pick<Session, "id" | "landing">): Route {
-  return landing?.state === "held" ? { page: "changes", sessionId } : { page: "conversation", sessionId };
+  const hasFiles = landing?.reason !== "other_tasks" && landing?.reason !== "task_failed";
+  return landing?.state === "held" && hasFiles ? { page: "changes", sessionId } : { page: "conversation", sessionId };
 }
 
 /** Returns the ID of the automation that has created a session; undefined if none has. Pure. */

@@ -1,6 +1,6 @@
 import Lock from "lucide/dist/esm/icons/lock.mjs";
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import type { Agent } from "#sdk";
 import { pauseText } from "../../../shared/pause-text.ts";
 import { Composer, type Message } from "../composer/composer.tsx";
@@ -18,6 +18,7 @@ import { connected } from "../gateway/reconnection.ts";
 import { chosenProject } from "../gateway/repositories.ts";
 import { runTurn } from "../gateway/run-turn.ts";
 import { groups, sessions } from "../gateway/sessions.ts";
+import type { StartLanding } from "../landings/task-landing.tsx";
 import { draftOf } from "../page/drafts.ts";
 import { counted } from "../page/format.ts";
 import { prefer, preferences } from "../page/preferences.ts";
@@ -48,11 +49,13 @@ const TaskPreparation = lazy(async () => (await import("./task-preparation.tsx")
 const CompareTask = lazy(async () => (await import("../comparisons/compare-task.tsx")).CompareTask, true);
 const OpenComparisons = lazy(async () => (await import("../comparisons/open-comparisons.tsx")).OpenComparisons, true);
 const LandingQueues = lazy(async () => (await import("../landings/landing-queues.tsx")).LandingQueues);
+const TaskLanding = lazy(async () => (await import("../landings/task-landing.tsx")).TaskLanding);
 const SetupOffer = lazy(async () => (await import("../setup/setup-offer.tsx")).SetupOffer);
 const TeamSteps = lazy(async () => (await import("../setup/team-steps.tsx")).TeamSteps);
 
 /** The field for a new task, and the work that needs the person. On a phone it is also the list of sessions. */
 export function Home(): JSX.Element {
+  const [lands, setLands] = useState(false);
   return (
     <div class="home">
       <div class="phone-only">
@@ -66,18 +69,18 @@ export function Home(): JSX.Element {
       </div>
       <div class="home-content">
         <h1>What should be done?</h1>
-        {may("session:create") && <NewTask />}
+        {may("session:create") && <NewTask lands={lands} onLands={setLands} />}
         {identity.value !== null && !may("session:create") && (
           <p class="soft task-notes">You can read all sessions. Members can give tasks to agents.</p>
         )}
-        {hasLoaded.value && sessions.value !== null && <Overview isNew={sessions.value.size === 0} />}
+        {hasLoaded.value && sessions.value !== null && <Overview isNew={sessions.value.size === 0} showsSetup={!lands} />}
       </div>
     </div>
   );
 }
 
 /** Everything besides the form. A part renders a `Skeleton` while it loads, which hides the parts after it, so that none of them moves. */
-function Overview({ isNew }: { isNew: boolean }): JSX.Element {
+function Overview({ isNew, showsSetup }: { isNew: boolean; showsSetup: boolean }): JSX.Element {
   const [search, setSearch] = useState("");
   const { needsYou } = groups.value;
   const waiting = needsYou.length + decisions.value.length;
@@ -104,7 +107,7 @@ function Overview({ isNew }: { isNew: boolean }): JSX.Element {
         <SessionList search={search} hasNeedsYou={false} />
       </div>
       {mayStart && isNew && <FirstSteps agent={chosenAgent()} draft={DRAFT} />}
-      {mayStart && <RepositorySetupCard agentType={chosenAgent()?.agentType} />}
+      {mayStart && showsSetup && <RepositorySetupCard agentType={chosenAgent()?.agentType} />}
       <LandingQueues />
       {mayStart && (SIGN_IN === null ? offer : <TeamSteps agents={agents.value ?? []} offer={offer} />)}
       {!isNew && <OpenComparisons />}
@@ -112,7 +115,8 @@ function Overview({ isNew }: { isNew: boolean }): JSX.Element {
   );
 }
 
-function NewTask(): JSX.Element {
+/** @param lands whether the task is approved in advance */
+function NewTask({ lands, onLands }: { lands: boolean; onLands: (lands: boolean) => void }): JSX.Element {
   useCurrentLimits([...(sessions.value?.values() ?? [])].filter(({ pause }) => pause).length);
   const chosen = chosenAgent();
   const [isPrivate, setPrivate] = useState(false);
@@ -134,8 +138,13 @@ function NewTask(): JSX.Element {
       ...(chosenMcpNames.value.length === 0 ? {} : { mcpServerNames: chosenMcpNames.value }),
     };
   };
-  const start = async ({ text: prompt, attachments }: Message) => {
-    const sessionId = await startTask(await optionsOf(prompt), (id) => runTurn(id, prompt, attachments));
+  const startLanding = useRef<StartLanding>(null);
+  const start = async (message: Message) => {
+    const options = await optionsOf(message.text);
+    const sessionId = await (lands
+      ? startLanding.current?.(message, options)
+      : startTask(options, (id) => runTurn(id, message.text, message.attachments)));
+    if (sessionId === undefined) throw new Error("The terms of the landing are still loading. Send the task again.");
     await loadSessionPage().catch(() => undefined);
     open({ page: "conversation", sessionId });
   };
@@ -152,6 +161,7 @@ function NewTask(): JSX.Element {
   const mcpCount = Object.keys(chosenMcpServers.value).length + chosenMcpNames.value.length;
   const summary = [
     project?.name,
+    lands && "Land when done",
     isPrivate && "Private",
     chosen && (settingsSummary(chosen, offer, settingsOf(chosen)) || (isLoading && "Loading the model…")),
     mcpCount > 0 && counted(mcpCount, "MCP server"),
@@ -201,12 +211,20 @@ function NewTask(): JSX.Element {
                   MCP
                 </Button>
               )}
+              {may("session:write") && (
+                <Button variant="plain" class="choice-chip" aria-pressed={lands} onClick={() => onLands(!lands)}>
+                  <span>
+                    <Icon name={lands ? "check" : "plus"} size={14} /> Land when done
+                  </span>
+                </Button>
+              )}
               <Button variant="plain" class="choice-chip" onClick={() => setComparing(true)}>
                 <Icon name="plus" size={14} /> Compare
               </Button>
               <SourceOptions isSandboxed={chosen?.sandbox?.state === "active"} />
             </div>
           )}
+          {lands && chosen !== undefined && <TaskLanding draft={DRAFT} agentType={chosen.agentType} start={startLanding} />}
         </div>
         <div class="source-bar">
           <SourceBar onIssue={fill} />

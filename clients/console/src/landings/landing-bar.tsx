@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { LandingStatus, Session } from "#sdk";
-import { isOpenLanding, landingStep } from "../../../shared/landing.ts";
+import type { Landing, LandingStatus, Session } from "#sdk";
+import { isOpenLanding, landingStep, newTestsText } from "../../../shared/landing.ts";
 import { Elapsed } from "../content/elapsed.tsx";
 import { TestOutput } from "../content/test-result.tsx";
 import { visibleText } from "../content/visible-text.tsx";
@@ -15,7 +15,7 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { FixCommandHint } from "./fix-command-hint.tsx";
 import { LandingFindings } from "./landing-findings.tsx";
-import { QueueLine } from "./landing-place.tsx";
+import { LinkedText, QueueLine } from "./landing-place.tsx";
 import { dismissed, shownFiles, useLanding } from "./landing-state.ts";
 import { RejectDialog } from "./reject-dialog.tsx";
 import { ReviewerDialog } from "./reviewer-dialog.tsx";
@@ -25,23 +25,26 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
   const { run, isBusy, problem } = useAction();
   const [showsSteps, setShowsSteps] = useState(false);
   const [choosesReviewer, setChoosesReviewer] = useState(false);
-  const { value: details } = useLanding(
-    session,
-    ["queued", "waiting", "testing", "merging", "held", "ready", "landed"].includes(landing.state),
-  );
+  const { value: details, problem: loadProblem } = useLanding(session, landing.state !== "stopped");
   const [isRejecting, setRejecting] = useState(false);
   if (dismissed.all.value.has(landing.id)) return null;
   const { state, message } = landing;
   const key = { sessionId: session.id, landingId: landing.id };
   const files = route.value.page === "changes" ? shownFiles.value : null;
+  // The effect of a decision depends on the details, so those of an earlier state must not offer one.
+  const held = state === "held" && details?.state === state && details.message === message && mayChange(session) ? details : undefined;
+  const checks =
+    details && [newTestsText(details), details.isUnread && "Unread: no person and no agent reviews this work."].filter(Boolean).join(" ");
   const decide = async () => {
+    if (held?.isTaskDue) return rest.landings.approve({ ...key, body: {} });
     if (files === null) return open({ page: "changes", sessionId: session.id });
     await rest.landings.approve({ ...key, body: { tree: files.tree } }).finally(files.reload);
   };
   return (
     <div class={`landing-bar ${state === "held" || (state === "landed" && message) ? "attention" : ""}`}>
       <p role="status">
-        <strong>{state === "landed" ? "Landed" : `Landing: ${landingStep(landing)}`}</strong> {message && visibleText(`· ${message}`)}
+        <strong>{state === "landed" ? "Landed" : `Landing: ${landingStep(landing)}`}</strong>{" "}
+        {message && <LinkedText text={`· ${message}`} waitsFor={details?.waitsFor} />}
       </p>
       {details?.state === "testing" && (
         <span class="soft" role="timer">
@@ -50,17 +53,25 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
       )}
       <div class="landing-actions">
         {details?.repaired && <Button onClick={() => open({ page: "changes", sessionId: session.id })}>Show the repair</Button>}
-        {state === "held" && mayChange(session) && (
+        {held && (
           // A second Enter or a double click on "Review the changes" must not approve them.
           <Button key={files === null} variant="primary" disabled={isBusy} onClick={({ detail }) => detail < 2 && run(decide)}>
-            {files === null ? "Review the changes" : "Approve and continue"}
+            {held.isTaskDue
+              ? taskAction(held)
+              : files === null
+                ? "Review the changes"
+                : held.isApprovedInAdvance
+                  ? "Approve these changes"
+                  : "Approve and continue"}
           </Button>
         )}
         {landing.reason === "unread" && mayChange(session) && may("session:create") && (
           <Button onClick={() => setChoosesReviewer(true)}>Ask a reviewer</Button>
         )}
-        {state === "held" && landing.round > 0 && mayChange(session) && <Button onClick={() => setRejecting(true)}>Reject</Button>}
-        {state === "waiting" && mayChange(session) && (
+        {held && !held.isTaskDue && (held.isApprovedInAdvance || held.round > 0) && (
+          <Button onClick={() => setRejecting(true)}>{held.isApprovedInAdvance ? "Ask for changes" : "Reject"}</Button>
+        )}
+        {state === "waiting" && landing.reason !== "other_tasks" && mayChange(session) && (
           <Button disabled={isBusy} onClick={() => run(() => rest.landings.retry(key))}>
             Test again
           </Button>
@@ -69,15 +80,21 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
         {isOpenLanding(landing) && may("session:write") && <Button onClick={() => run(() => rest.landings.stop(key))}>Stop</Button>}
         {!isOpenLanding(landing) && <Button onClick={() => dismissed.set(landing.id, true)}>Dismiss</Button>}
       </div>
+      {checks && <p class="soft landing-place">{checks}</p>}
       {details && <QueueLine landing={details} />}
       {details?.findings && <LandingFindings landing={details} />}
-      <Problem message={problem} />
-      {isRejecting && state === "held" && <RejectDialog {...key} onClose={() => setRejecting(false)} />}
+      <Problem message={problem ?? (state === "held" ? loadProblem : null)} />
+      {isRejecting && held && <RejectDialog landing={held} onClose={() => setRejecting(false)} />}
       {choosesReviewer && details?.reason === "unread" && <ReviewerDialog landing={details} onClose={() => setChoosesReviewer(false)} />}
       {state === "held" && details?.lacksFixCommand && <FixCommandHint repositoryId={details.repositoryId} />}
       {showsSteps && <StepsDialog session={session} onClose={() => setShowsSteps(false)} />}
     </div>
   );
+}
+
+/** Names the effect of approving a landing whose task is not done. */
+function taskAction({ reason }: Landing): string {
+  return reason === "other_tasks" ? "Start without waiting" : "Let the agent continue";
 }
 
 function StepsDialog({ session, onClose }: { session: Session; onClose: () => void }): JSX.Element {

@@ -1,4 +1,4 @@
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { DeliveryWays, LandingWay, NewLanding, Session } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
@@ -45,17 +45,19 @@ interface LandingFieldsProps {
   readonly way: LandingWay;
   readonly ways: readonly LandingWay[];
   readonly hasTests: boolean;
-  readonly sessions: readonly Session[];
+  readonly agentTypes: readonly string[];
   /** The request of an earlier attempt. */
   readonly preset?: NewLanding | undefined;
   readonly onWay: (way: LandingWay) => void;
+  /** The fields of work that is approved in advance. They replace the reviewer of repairs. */
+  readonly children?: ComponentChildren;
 }
 
 /** The way and the limits of a landing. */
-export function LandingFields({ way, ways, hasTests, sessions, preset = {}, onWay }: LandingFieldsProps): JSX.Element {
+export function LandingFields({ way, ways, hasTests, agentTypes, preset = {}, onWay, children }: LandingFieldsProps): JSX.Element {
   const { maxRounds = 3, maxCost, permissions = "routine", stopBeforeMerge = !may("credential:manage"), allowNoChecks, bots } = preset;
   const [reviewer, setReviewer] = useState(preset.reviewer ?? "");
-  const hasPrice = agents.value?.some(({ agentType, pricing }) => pricing && sessions.some((each) => each.agentType === agentType));
+  const hasPrice = agents.value?.some(({ agentType, pricing }) => pricing && agentTypes.includes(agentType));
   return (
     <>
       <FieldRow>
@@ -65,7 +67,8 @@ export function LandingFields({ way, ways, hasTests, sessions, preset = {}, onWa
           <Field label="Cost limit in credits" name="maxCost" required={false} defaultValue={maxCost} {...SCALARS.CreditAmount} />
         )}
       </FieldRow>
-      {may("session:create") && (
+      {children}
+      {!children && may("session:create") && (
         <Choice
           label="New code in a repair is read by"
           value={reviewer}
@@ -74,7 +77,13 @@ export function LandingFields({ way, ways, hasTests, sessions, preset = {}, onWa
         />
       )}
       <input type="hidden" name="reviewer" value={reviewer} />
-      <SelectField label="Requests for permission during a repair" name="permissions" value={permissions} choices={PERMISSIONS} />
+      <SelectField
+        label={`Requests for permission${children ? "" : " during a repair"}`}
+        name="permissions"
+        value={permissions}
+        choices={PERMISSIONS}
+      />
+      {children && !hasPrice && <p class="soft">The agent has no price, so only rounds and minutes limit its cost.</p>}
       {way === "pull_request" && (
         <>
           <Checkbox name="stopBeforeMerge" defaultChecked={stopBeforeMerge}>

@@ -11,6 +11,7 @@ import { useInterval } from "../page/reloading.ts";
 import { Link } from "../ui/link.tsx";
 
 const REFRESH_MS = 5000;
+const ID_PREFIX_LENGTH = 8;
 
 /** Returns loaded landings, and reads them again while one has a place in a queue, because no event reports its changes. */
 export function useFreshPlaces(loaded: Landing | readonly Landing[] | null, read: () => Promise<Landing[]>): Landing[] {
@@ -46,6 +47,20 @@ export function LandingPlace({ landing, time = "" }: { landing: Landing; time?: 
 export function RemainingTests({ landings }: { landings: readonly Landing[] }): JSX.Element | null {
   const text = remainingTests(landings, now.value);
   return text === "" ? null : <span class="soft">{text}</span>;
+}
+
+/** A text about a landing, in which the session that it waits for is a link. The gateway names that by the prefix of its ID. */
+export function LinkedText({ text, waitsFor }: { text: string; waitsFor: string | undefined }): JSX.Element {
+  const prefix = waitsFor?.slice(0, ID_PREFIX_LENGTH) ?? "";
+  const at = text.indexOf(prefix);
+  if (waitsFor === undefined || at < 0) return <>{visibleText(text)}</>;
+  return (
+    <>
+      {visibleText(text.slice(0, at))}
+      {sessionLink(waitsFor) ?? <Link to={{ page: "conversation", sessionId: waitsFor }}>{prefix}</Link>}
+      {visibleText(text.slice(at + prefix.length))}
+    </>
+  );
 }
 
 function sessionLink(sessionId: string): JSX.Element | undefined {

@@ -1,49 +1,54 @@
 import type { JSX } from "preact";
+import { useState } from "preact/hooks";
 import type { Landing, Session } from "#sdk";
+import { counted } from "../../../shared/counted.ts";
+import { stopJob } from "../../../shared/job-plan.ts";
 import { isOpenLanding, landingDetail, landingStep, landingSummary } from "../../../shared/landing.ts";
 import { visibleText } from "../content/visible-text.tsx";
-import { identity } from "../gateway/client.ts";
+import { identity, may } from "../gateway/client.ts";
 import { mayChange } from "../gateway/may-change.ts";
 import { rest } from "../gateway/rest.ts";
 import { firstPage } from "../gateway/session-groups.ts";
 import { groups, sessions } from "../gateway/sessions.ts";
 import { recoveries } from "../page/reloading.ts";
 import { Button } from "../ui/button.tsx";
+import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Problem } from "../ui/form.tsx";
 import { lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { LandingPlace, RemainingTests, useFreshPlaces } from "./landing-place.tsx";
+import { LandingPlace, LinkedText, RemainingTests, useFreshPlaces } from "./landing-place.tsx";
 import { dismissed } from "./landing-state.ts";
 
 /** Number of the newest landings that the summary covers. */
 const NEWEST = 100;
+/** Time after its last change for which the summary of an ended job is shown, in ms. */
+const JOB_SHOWN_MS = 7 * 24 * 60 * 60_000;
 
 const SeveralDialog = lazy(async () => (await import("./several-dialog.tsx")).SeveralDialog, true);
 
-/** The queue of each repository and base, the summary of the person's landings, and the offer to land several sessions. */
+/** The jobs, the queue of each repository and base, the summary of the person's landings, and the offer to land several sessions. */
 export function LandingQueues(): JSX.Element {
   const { task: several, show, close } = useDialog<Session[]>();
   const statuses = [...(sessions.value?.values() ?? [])].flatMap(({ session }) => session.landing ?? []);
   const { value, problem } = useLoaded(readLandings, [JSON.stringify(statuses), recoveries.value]);
-  const landings = useFreshPlaces(value, readOpen).filter(({ id }) => !dismissed.all.value.has(id));
+  const byJob = Map.groupBy(useFreshPlaces(value?.landings ?? null, readOpen), ({ sessionId }) => value?.jobs.get(sessionId));
+  const landings = (byJob.get(undefined) ?? []).filter(({ id }) => !dismissed.all.value.has(id));
   // A session that needs the person already has a card on the page.
   const waiting = new Set(groups.value.needsYou.map(({ session }) => session.id));
   const queued = landings.filter((landing) => isOpenLanding(landing) && !waiting.has(landing.sessionId));
   const queues = Map.groupBy(queued, ({ repositoryId, base }) => `${repositoryId} ${base}`);
-  const own = landings.filter(({ approvedBy }) => approvedBy === identity.value?.userId);
+  const own = landings.filter(isOwn);
   const ended = own.filter((landing) => !isOpenLanding(landing));
   const idle = groups.value.recent.map(({ session }) => session).reverse();
   const offers = [...Map.groupBy(idle.filter(hasWorkToLand), ({ source }) => source?.repositoryId)].filter(([, all]) => all.length > 1);
-  const dismiss = () => {
-    for (const { id } of ended) dismissed.set(id, true);
-  };
   if (value === null && problem === null) return <Skeleton />;
   return (
     <div class="landings">
       <Problem message={problem && `The landings were not loaded. ${problem.message}`} />
+      {[...byJob].reverse().map(([job, tasks]) => job !== undefined && <JobSection key={job} job={job} tasks={tasks} />)}
       {[...queues].map(([key, queue]) => (
         <section key={key}>
           <h2>{visibleText(queueName(queue[0] as Landing))}</h2>
@@ -54,9 +59,7 @@ export function LandingQueues(): JSX.Element {
       {ended.length > 0 && (
         <section>
           <h2>{landingSummary(own)}</h2>
-          <Button variant="quiet" onClick={dismiss}>
-            Dismiss
-          </Button>
+          <DismissButton landings={ended} />
           <ol class="card">{ended.toSorted((a, b) => Number(!a.message) - Number(!b.message)).map(landingRow)}</ol>
         </section>
       )}
@@ -70,11 +73,71 @@ export function LandingQueues(): JSX.Element {
   );
 }
 
-/** Reads the newest landings and all open ones, oldest first. Of each session, only the latest counts. */
-async function readLandings(): Promise<Landing[]> {
+/** The tasks of a job in the order of their plan, below their summary. An ended job stays until it is dismissed or old. */
+function JobSection({ job, tasks }: { job: string; tasks: readonly Landing[] }): JSX.Element | null {
+  const [isStopping, setStopping] = useState(false);
+  const open = tasks.filter(isOpenLanding);
+  const isNew = ({ id, updatedAt }: Landing) => !dismissed.all.value.has(id) && Date.now() - Date.parse(updatedAt) < JOB_SHOWN_MS;
+  if (open.length === 0 && !(tasks.some(isOwn) && tasks.some(isNew))) return null;
+  return (
+    <section class="landing-job" aria-label={job}>
+      <header>
+        <h2 dir="auto">{visibleText(job)}</h2>
+        <p role="status">{landingSummary(tasks)}</p>
+      </header>
+      {open.length === 0 && <DismissButton landings={tasks} />}
+      {open.length > 0 && may("session:write") && <Button onClick={() => setStopping(true)}>Stop all</Button>}
+      <ol class="card">{tasks.map(landingRow)}</ol>
+      {isStopping && (
+        <ConfirmDialog
+          title={`Stop ${counted(open.length, "task")}?`}
+          action="Stop all"
+          isDangerous
+          onConfirm={async () => void (await stopJob(rest, job))}
+          onClose={() => setStopping(false)}
+        >
+          <p>
+            Work that has landed stays in its branch. The other sessions keep their files, and nothing more of this job starts or lands.
+          </p>
+        </ConfirmDialog>
+      )}
+    </section>
+  );
+}
+
+function DismissButton({ landings }: { landings: readonly Landing[] }): JSX.Element {
+  const dismiss = () => {
+    for (const { id } of landings) dismissed.set(id, true);
+  };
+  return (
+    <Button variant="quiet" onClick={dismiss}>
+      Dismiss
+    </Button>
+  );
+}
+
+function isOwn({ approvedBy }: Landing): boolean {
+  return approvedBy === identity.value?.userId;
+}
+
+/**
+ * Reads the newest landings, all open ones, and the rest of their jobs. Each session appears with its latest landing, at the place of its
+ * first one. It stays in its job if a person lands it again.
+ */
+async function readLandings(): Promise<{ landings: Landing[]; jobs: Map<string, string> }> {
   const { items, nextCursor } = (await rest.landings.list({ limit: NEWEST })).body;
-  const open = nextCursor === null ? [] : await readOpen();
-  return [...Map.groupBy([...items, ...open], ({ sessionId }) => sessionId).values()].flatMap((all) => all.slice(0, 1)).reverse();
+  const found = [...items];
+  if (nextCursor !== null) {
+    found.push(...(await readOpen()));
+    const recent = found.filter((each) => isOpenLanding(each) || Date.now() - Date.parse(each.updatedAt) < JOB_SHOWN_MS);
+    const names = [...new Set(recent.flatMap(({ job }) => job ?? []))];
+    found.push(...(await Promise.all(names.map((job) => Array.fromAsync(rest.landings.list({ job, limit: NEWEST }))))).flat());
+  }
+  const oldestFirst = found.reverse().sort((a, b) => Date.parse(a.createdAt) - Date.parse(b.createdAt));
+  return {
+    landings: [...new Map(oldestFirst.map((landing) => [landing.sessionId, landing])).values()],
+    jobs: new Map(oldestFirst.flatMap(({ sessionId, job }) => (job === undefined ? [] : [[sessionId, job] as const]))),
+  };
 }
 
 function readOpen(): Promise<Landing[]> {
@@ -101,7 +164,9 @@ function landingRow(landing: Landing): JSX.Element {
     <li key={id} class="setting">
       <div>
         <Link to={firstPage({ id: sessionId, landing })}>{visibleText(sessions.value?.get(sessionId)?.session.name || subject)}</Link>
-        <p class={state === "landed" && message ? "needs-you" : "soft"}>{visibleText(landingDetail(landing))}</p>
+        <p class={state === "landed" && message ? "needs-you" : "soft"}>
+          <LinkedText text={landingDetail(landing)} waitsFor={landing.waitsFor} />
+        </p>
         <LandingPlace landing={landing} />
       </div>
       <span class={state === "held" ? "needs-you" : "soft"}>{landingStep(landing)}</span>

@@ -51,7 +51,13 @@ export function SeveralDialog({ sessions, onClose }: { sessions: readonly Sessio
               </Checkbox>
             ))}
           </div>
-          <LandingFields sessions={left} way={way} ways={ways} hasTests={known?.testCommand !== undefined} onWay={setWay} />
+          <LandingFields
+            agentTypes={left.map(({ agentType }) => agentType)}
+            way={way}
+            ways={ways}
+            hasTests={known?.testCommand !== undefined}
+            onWay={setWay}
+          />
           {login !== undefined && <LoginField url={login} />}
         </Form>
       )}

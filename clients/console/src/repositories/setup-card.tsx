@@ -22,38 +22,66 @@ import { Programs, TrustSetting } from "./trust.tsx";
 /** IDs of the repositories whose programs the person has dismissed in this browser. Their sessions still offer them. */
 const dismissed = stored("console.dismissedPrograms", (json): unknown[] => (Array.isArray(json) ? json : []));
 
-/** Proposes the set-up of the repository that is chosen for a new task, and asks for consent to the programs that the agent would run. */
+/** A repository, with the branch and the agent of a task in it. */
+export interface SetupSubject {
+  readonly repository: Repository;
+  readonly branch?: string | undefined;
+  readonly agentType: string | undefined;
+}
+
+/** Whether the set-up or the programs of a repository wait for the person's answer. */
+export async function awaitsConsent(subject: SetupSubject): Promise<boolean> {
+  const proposal = await readProposal(subject);
+  return proposal !== null && (proposal.needsReview || openConsent(subject.repository, proposal) !== undefined);
+}
+
+function isAsked({ kind, state }: Repository): boolean {
+  return (kind === "folder" ? state !== "failed" : state === "ready") && may("integration:manage");
+}
+
+async function readProposal({ repository, branch, agentType }: SetupSubject): Promise<SetupProposal | null> {
+  const query = { ...(branch !== undefined && { ref: branch }), ...(agentType !== undefined && { agentType }) };
+  return isAsked(repository) ? (await rest.repositorySetups.propose({ repositoryId: repository.id, ...query })).body : null;
+}
+
+function openConsent({ id }: Repository, { consent }: SetupProposal): TrustRequest | undefined {
+  return dismissed.current.value.includes(id) ? undefined : consent;
+}
+
+/** The `SetupQuestion` of the repository that is chosen for a new task. */
 export function RepositorySetupCard({ agentType }: { agentType: string | undefined }): JSX.Element | null {
-  const [repository, { ref }] = [chosen.value, choice.value];
-  const isAsked =
-    repository !== undefined &&
-    (repository.kind === "folder" ? repository.state !== "failed" : repository.state === "ready") &&
-    may("integration:manage");
-  const { value, problem } = useLoaded(async () => {
-    if (!isAsked) return null;
-    const query = { ...(ref !== undefined && { ref }), ...(agentType !== undefined && { agentType }) };
-    const { body } = await rest.repositorySetups.propose({ repositoryId: repository.id, ...query });
-    return { id: repository.id, proposal: body };
-  }, [repository, ref, isAsked, agentType]);
-  if (isLoadingSources.value || (isAsked && value === null && problem === null)) return <Skeleton />;
-  if (repository === undefined || value?.id !== repository.id) return null;
-  const { proposal } = value;
-  const consent = dismissed.current.value.includes(repository.id) ? undefined : proposal.consent;
-  if (!proposal.needsReview && consent === undefined) return null;
+  const repository = chosen.value;
+  if (isLoadingSources.value) return <Skeleton />;
+  if (repository === undefined) return null;
+  return <SetupQuestion repository={repository} branch={choice.value.ref} agentType={agentType} onDone={() => void reloadOffered()} />;
+}
+
+interface SetupQuestionProps extends SetupSubject {
+  readonly isOpen?: boolean;
+  /** Shown if there is nothing to ask. */
+  readonly otherwise?: ComponentChildren;
+  readonly onDone: () => void;
+}
+
+/** Proposes the set-up of a repository, and asks for consent to the programs that the agent would run. */
+export function SetupQuestion({ isOpen, otherwise, onDone, ...subject }: SetupQuestionProps): JSX.Element | null {
+  const { repository, branch, agentType } = subject;
+  const { value, problem } = useLoaded(
+    async () => ({ id: repository.id, proposal: await readProposal(subject) }),
+    [repository, branch, isAsked(repository), agentType],
+  );
+  if (isAsked(repository) && !value?.proposal && problem === null) return <Skeleton />;
+  const proposal = value?.id === repository.id ? value.proposal : null;
+  const consent = proposal === null ? undefined : openConsent(repository, proposal);
+  if (proposal === null || (!proposal.needsReview && consent === undefined)) return <>{otherwise}</>;
   return (
     <section class="card repository-setup" aria-label={`Set-up of ${repository.name}`}>
-      <details open={consent !== undefined}>
+      <details open={isOpen || consent !== undefined}>
         <summary>
           Set up {repository.name} <span class="soft">· Review the proposed commands</span>
         </summary>
         {/* With the key, a click that has begun on one proposal cannot accept another. */}
-        <SetupForm
-          key={JSON.stringify(value)}
-          repository={repository}
-          proposal={proposal}
-          consent={consent}
-          onDone={() => void reloadOffered()}
-        />
+        <SetupForm key={JSON.stringify(value)} repository={repository} proposal={proposal} consent={consent} onDone={onDone} />
       </details>
     </section>
   );

@@ -50,7 +50,9 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
   const { id: sessionId } = session;
   const [wanted, setWanted] = useState<"branch" | "push" | "uncommitted" | "since" | "approval" | "unread">("branch");
   const { value: landing, ...landingLoad } = useLanding(session, session.landing?.state !== "stopped");
-  const approved = landing?.state === "held" ? landing.approvedCheckpoint : undefined;
+  const awaitsApproval = landing?.state === "held" && !landing.isTaskDue;
+  // Nobody has read any of the work that is approved in advance, so all of it is shown.
+  const approved = awaitsApproval && !landing.isApprovedInAdvance ? landing.approvedCheckpoint : undefined;
   useEffect(() => setWanted(approved === undefined ? "branch" : "unread"), [approved]);
   const isOfApproval = wanted === "approval" || wanted === "unread";
   const turnId = "turnId" in route ? route.turnId : undefined;
@@ -79,11 +81,11 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
     allLooks.set(sessionId, withLook(looks, { checkpoint: shown.checkpoint, tree: shown.to, turnId: lastTurnId }));
   }, [shown, isBehind, isIdle]);
   useEffect(() => {
-    shownFiles.value = approved === undefined || shown === null || isOfTurn || isBehind ? null : { tree: shown.to, reload };
+    shownFiles.value = !awaitsApproval || shown === null || isOfTurn || isBehind ? null : { tree: shown.to, reload };
     return () => {
       shownFiles.value = null;
     };
-  }, [shown, isBehind, approved]);
+  }, [shown, isBehind, awaitsApproval]);
   const code = problem instanceof GatewayError ? problem.code : undefined;
   // The gateway may have lost the checkpoint of the last look, for example by restoring a backup.
   const retry =

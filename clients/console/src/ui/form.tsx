@@ -16,7 +16,7 @@ export function Form({ action, onSubmit, children }: FormProps): JSX.Element {
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
     const data = new FormData(event.currentTarget as HTMLFormElement);
-    run(() => onSubmit(Object.fromEntries([...data].map(([name, value]) => [name, String(value)])), data));
+    run(() => onSubmit(valuesOf(data), data));
   };
   return (
     <form onSubmit={submit}>
@@ -27,6 +27,11 @@ export function Form({ action, onSubmit, children }: FormProps): JSX.Element {
       </Button>
     </form>
   );
+}
+
+/** Returns the values of a form by the names of its fields. */
+export function valuesOf(data: FormData): Record<string, string> {
+  return Object.fromEntries([...data].map(([name, value]) => [name, String(value)]));
 }
 
 /** A labelled text field. */

@@ -7,6 +7,7 @@ import { agentChoicesOf } from "../../../../shared/sandbox-notes.ts";
 import { SandboxNote } from "../../composer/sandbox-note.tsx";
 import { hasPrices } from "../../gateway/agents.ts";
 import { rest } from "../../gateway/rest.ts";
+import { AdvanceFields } from "../../landings/advance-fields.tsx";
 import { open, route } from "../../page/router.ts";
 import { RetentionDialog } from "../../retention/retention-dialog.tsx";
 import { RetentionFields } from "../../retention/retention-fields.tsx";
@@ -305,11 +306,15 @@ function PolicyFields({ policy, triggers, onChange }: PolicyFieldsProps): JSX.El
         input={{ required: false, autocapitalize: "off", spellcheck: false }}
       />
       <Choice
-        label="Land its work without a review"
+        label="Land its work"
         value={land?.way ?? ""}
         choices={entriesOf({ "": "No", folder: "Into the folder", remote: "At the git server", pull_request: "By pull request" })}
         onChange={(way) => onChange({ ...policy, land: way === "" ? undefined : { ...limits, way } })}
       />
+      {land && (
+        <p class="soft">No person reads the work. It lands once the tests pass{!land.skipReview && " and its reviewer finds nothing"}.</p>
+      )}
+      {land && <AdvanceFields options={land} onChange={(changed) => onChange({ ...policy, land: changed })} />}
       {land?.way === "pull_request" && (
         <Checkbox
           checked={land.stopBeforeMerge === true}

@@ -175,7 +175,7 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
           )}
           {isLanding && (
             <LandingFields
-              sessions={[session]}
+              agentTypes={[session.agentType]}
               way={landingWay}
               ways={landingWays}
               hasTests={!lacksTests}
