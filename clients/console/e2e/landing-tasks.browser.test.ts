@@ -56,6 +56,12 @@ test("a new task that cannot land keeps its text and leaves no session, and othe
   await call("PATCH", `/repositories/${repositoryId}`, { testCommand: TEST_COMMAND });
   await terms.getByLabel("Way").selectOption("pull_request");
   await expectRejection("shop cannot land this way");
+  // Stands for a folder whose remote is at a server.
+  await page.route("**/delivery-ways", (route) => route.fulfill({ json: { ways: [], ownLogin: "https://git.example.com/shop" } }), {
+    times: 1,
+  });
+  await expectRejection("Pull requests need your own login");
+  await terms.getByLabel("I agree").waitFor();
   await terms.getByLabel("Way").selectOption("folder");
   await terms.getByLabel("After").selectOption(earlier);
   await terms.getByLabel("Reviewer").selectOption("No reviewer");
@@ -99,6 +105,10 @@ test("a phone splits a job, approves an edited list, follows it, stops the rest,
   await dialog.getByText("Change these terms").click();
   await dialog.getByLabel("Minutes for each turn").fill("30");
   await dialog.getByText("30 minutes for each turn").waitFor();
+  await dialog.getByLabel("Reviewer").press("End");
+  await dialog.getByText("No person and no agent will read").waitFor();
+  await dialog.getByLabel("Reviewer").press("Home");
+  await dialog.getByText("It is reviewed by author").waitFor();
   await expectGoodPage({ page, complaints });
   gates.close("work");
   await button("Approve and start 3 tasks").click();

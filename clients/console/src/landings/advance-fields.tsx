@@ -31,7 +31,7 @@ export function AdvanceFields<Options extends AdvanceOptions>({ options, onChang
         <Choice
           label="Reviewer"
           value={skipReview ? NOBODY : reviewer}
-          choices={[["", "The repository's, or else the same agent"], ...agentChoices(reviewer), [NOBODY, "No reviewer"]]}
+          choices={[["", "Repository's, or else same agent"], ...agentChoices(reviewer), [NOBODY, "No reviewer"]]}
           onChange={chooseReviewer}
         />
         <TextField

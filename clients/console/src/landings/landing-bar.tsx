@@ -44,7 +44,7 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
     <div class={`landing-bar ${state === "held" || (state === "landed" && message) ? "attention" : ""}`}>
       <p role="status">
         <strong>{state === "landed" ? "Landed" : `Landing: ${landingStep(landing)}`}</strong>{" "}
-        {message && <LinkedText text={`· ${message}`} waitsFor={details?.waitsFor} />}
+        {message && <LinkedText text={`· ${message}`} landing={details} />}
       </p>
       {details?.state === "testing" && (
         <span class="soft" role="timer">

@@ -50,10 +50,12 @@ export function RemainingTests({ landings }: { landings: readonly Landing[] }): 
 }
 
 /** A text about a landing, in which the session that it waits for is a link. The gateway names that by the prefix of its ID. */
-export function LinkedText({ text, waitsFor }: { text: string; waitsFor: string | undefined }): JSX.Element {
+export function LinkedText({ text, landing }: { text: string; landing: Landing | null }): JSX.Element {
+  const waitsFor = landing?.waitsFor;
   const prefix = waitsFor?.slice(0, ID_PREFIX_LENGTH) ?? "";
   const at = text.indexOf(prefix);
-  if (waitsFor === undefined || at < 0) return <>{visibleText(text)}</>;
+  // The session that holds a landing may be deleted.
+  if (waitsFor === undefined || at < 0 || (landing?.state === "held" && !sessions.value?.has(waitsFor))) return <>{visibleText(text)}</>;
   return (
     <>
       {visibleText(text.slice(0, at))}

@@ -165,7 +165,7 @@ function landingRow(landing: Landing): JSX.Element {
       <div>
         <Link to={firstPage({ id: sessionId, landing })}>{visibleText(sessions.value?.get(sessionId)?.session.name || subject)}</Link>
         <p class={state === "landed" && message ? "needs-you" : "soft"}>
-          <LinkedText text={landingDetail(landing)} waitsFor={landing.waitsFor} />
+          <LinkedText text={landingDetail(landing)} landing={landing} />
         </p>
         <LandingPlace landing={landing} />
       </div>

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { LandingWay, Session } from "#sdk";
 import { counted } from "../../../shared/counted.ts";
 import { startPlan, type TaskPlan } from "../../../shared/job-plan.ts";
@@ -7,7 +7,6 @@ import { planTerms } from "../../../shared/job-terms.ts";
 import { readWays } from "../../../shared/next-step.ts";
 import { SandboxNote } from "../composer/sandbox-note.tsx";
 import { visibleText } from "../content/visible-text.tsx";
-import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { Button } from "../ui/button.tsx";
 import { Problem, useAction, valuesOf } from "../ui/form.tsx";
@@ -27,8 +26,9 @@ interface PlanApprovalProps {
 export function PlanApproval({ session, plan, onStarted }: PlanApprovalProps): JSX.Element {
   const { agentType } = session;
   const { run, isBusy, problem } = useAction();
+  const form = useRef<HTMLFormElement>(null);
   const agreement = useRef<HTMLFormElement>(null);
-  const [values, setValues] = useState<Record<string, string>>({ maxRounds: "3", stopBeforeMerge: may("credential:manage") ? "" : "on" });
+  const [values, setValues] = useState<Record<string, string>>();
   const [advance, setAdvance] = useState<AdvanceOptions>({});
   const [wanted, setWanted] = useState<LandingWay>();
   const { value: known, ...waysLoad } = useLoaded(() => readWays(rest, session), []);
@@ -36,8 +36,8 @@ export function PlanApproval({ session, plan, onStarted }: PlanApprovalProps): J
   const way = wanted ?? ways[0];
   const key = JSON.stringify([plan, values, advance, way]);
   const { value: shown, ...termsLoad } = useLoaded(async () => {
-    if (plan === null || way === undefined) return null;
-    const { way: _, ...choices } = { ...landingOf(way, way === "pull_request" ? values : { ...values, stopBeforeMerge: "" }), ...advance };
+    if (plan === null || way === undefined || values === undefined) return null;
+    const { way: _, ...choices } = { ...landingOf(way, values), ...advance };
     // Other repositories have their own ways.
     const isOwnWay = wanted === undefined && plan.tasks.some(({ repository }) => repository !== undefined);
     const terms = await planTerms(rest, session.id, plan, isOwnWay ? choices : { ...choices, way });
@@ -57,7 +57,11 @@ export function PlanApproval({ session, plan, onStarted }: PlanApprovalProps): J
     waysLoad.reload();
     termsLoad.reload();
   };
-  const read = ({ currentTarget }: { currentTarget: HTMLFormElement }) => setValues(valuesOf(new FormData(currentTarget)));
+  const read = () => setValues(form.current ? valuesOf(new FormData(form.current)) : undefined);
+  // Each way has its own fields.
+  useLayoutEffect(read, [way]);
+  // Drawing between the two events of a list would undo its choice.
+  const readText = ({ target }: Event) => target instanceof HTMLSelectElement || read();
   return (
     <div class="plan-approval" hidden={plan === null}>
       <dl>
@@ -73,11 +77,11 @@ export function PlanApproval({ session, plan, onStarted }: PlanApprovalProps): J
           {visibleText(warning)}
         </p>
       ))}
-      <SandboxNote choices={[{ agentType }]} approves={values["permissions"] === "allow"} shown="always" />
+      <SandboxNote choices={[{ agentType }]} approves={values?.["permissions"] === "allow"} shown="always" />
       {way !== undefined && (
         <details>
           <summary>Change these terms for each task</summary>
-          <form onInput={read} onChange={read} onSubmit={(event) => event.preventDefault()}>
+          <form ref={form} onInput={readText} onChange={read} onSubmit={(event) => event.preventDefault()}>
             <LandingFields way={way} ways={ways} hasTests={known?.testCommand !== undefined} agentTypes={[agentType]} onWay={setWanted}>
               <AdvanceFields options={advance} onChange={setAdvance} hidesTests />
             </LandingFields>
