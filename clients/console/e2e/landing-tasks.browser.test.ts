@@ -117,6 +117,7 @@ test("a phone splits a job, approves an edited list, follows it, stops the rest,
   await expectStates("working", "waiting", "waiting");
   expect(await page.locator(".needs-you-cards").count()).toBe(0);
   await gates.reached("work");
+  expect(await job.locator("li p").first().textContent()).toBe("");
   gates.open("work");
   await expectStates("landed", "held", "waiting");
   await job.locator("li").last().getByRole("link", { name: "Refund button" }).waitFor();
