@@ -14,7 +14,7 @@ export class NotStarted extends Error {}
 /** Agent, settings, MCP servers, repository and project of a new session. */
 export type TaskOptions = Pick<
   NewSession,
-  "name" | "agentType" | "repository" | "source" | "branchHint" | "projectId" | "settings" | "mcpServers" | "mcpServerNames" | "visibility"
+  "agentType" | "repository" | "source" | "branchHint" | "projectId" | "settings" | "mcpServers" | "mcpServerNames" | "visibility"
 >;
 
 /**

@@ -21,7 +21,6 @@ import { RepositoryConsent, requireConsent } from "./repository-consent.tsx";
 /** Starts a task with its landing, and returns the ID of its session. */
 export type StartLanding = (message: Message, options: TaskOptions) => Promise<string>;
 
-const MAX_NAME_LENGTH = 60;
 const NO_FILES = "A task that lands by itself takes no attachments. Remove them, or turn off “Land when done”.";
 const NO_BRANCH = "To land when done, choose a registered repository and one of its branches.";
 
@@ -54,7 +53,7 @@ export function TaskLanding({ draft, agentType, start }: TaskLandingProps): JSX.
     const { ownLogin, agrees } = values;
     if (agrees && ownLogin) await rest.repositories.update({ repositoryId, body: { ownLogin } });
     const body = { ...landingOf(way, values), ...advance, task, ...(after.length > 0 && { after: after.map(({ id }) => id) }) };
-    return startTask({ ...options, name: nameOfTask(task) }, async (sessionId) => {
+    return startTask(options, async (sessionId) => {
       // Only a session reveals the ways of its repository.
       const { ownLogin: url, landingWays = [] } = (await rest.sessionDeliveryWays.read({ sessionId })).body;
       if (landingWays.length > 0 && !landingWays.includes(way))
@@ -92,12 +91,6 @@ export function TaskLanding({ draft, agentType, start }: TaskLandingProps): JSX.
       )}
     </section>
   );
-}
-
-/** A session gets its title in its first turn, which can be hours away. */
-function nameOfTask(task: string): string {
-  const letters = [...(task.trim().split("\n", 1)[0] ?? "").trim()];
-  return letters.length > MAX_NAME_LENGTH ? `${letters.slice(0, MAX_NAME_LENGTH).join("").trimEnd()}…` : letters.join("");
 }
 
 /** Returns the ways that a kind of repository can have. A folder's default publishes nothing. */
