@@ -26,7 +26,7 @@ model AutomationPolicy {
   hosts?: PermittedHosts;
 
   /**
-   * Lands the changes of each successful run, without a review. Off by default. Saving, starting or resuming the automation then requires
+   * Lands the changes of each successful run, as work that is approved in advance. Off by default. Saving, starting or resuming it requires
    * the permissions of that landing. It needs a project, and excludes `steps`, `review`, the session `own` and the post `pullRequest`.
    */
   land?: AutomationLanding;
@@ -34,7 +34,12 @@ model AutomationPolicy {
 
 /**
  * Choices for the landings of an automation. Repairs use `permissions` of its policy. If that is omitted, they use `reject` with a
- * webhook or event trigger, and otherwise `routine`. By default they have the cost limit of the run. They count towards `maxCostPerDay`.
+ * webhook or event trigger, and otherwise `routine`. By default, reviews and repairs together have the cost limit of the run. They count
+ * towards `maxCostPerDay`.
+ *
+ * All changes of a run count as new code that no person has read, including its own commits. A reviewer reads them in place of the
+ * repository's automatic review. With a webhook or event trigger, the reviewer needs a sandbox. Saving fails with `INVALID_MESSAGE` if
+ * `reviewer`, or else the automation's agent, has none. If the reviewer has lost its sandbox since, the work does not land.
  *
  * A merge at a server requires `credential:manage`. The gateway checks that when the automation is saved, started, resumed or imported, and
  * checks the creator's permissions again when the landing starts and merges. An imported automation that lands is paused. Repairs also use
@@ -44,9 +49,9 @@ model AutomationPolicy {
  * in its session. That includes a session in which another member has sent a prompt, steered, answered a question or saved a file. Other
  * changes, such as those in a terminal, are not detected. Removing `land` also applies to runs that are working.
  *
- * The next run does not wait for the landing, and the landing does not wait for an automatic review. The commit has the name of the
- * automation, unless the agent has committed its work. Webhooks about the landing's pull request, checks and merge do not start the
- * automation again. The gateway can miss one that arrives before the server's response, for example from a merge queue.
+ * The next run does not wait for the landing. The commit has the name of the automation, unless the agent has committed its work. Webhooks
+ * about the landing's pull request, checks and merge do not start the automation again. The gateway can miss one that arrives before the
+ * server's response, for example from a merge queue.
  */
 model AutomationLanding {
   way: LandingWay;

@@ -48,14 +48,15 @@ export async function unlimitedAgents(definition: Definition, tenantId: string, 
   return hasCost ? agents.filter((one) => catalogue.pricing(one) === undefined) : agents;
 }
 
-/** Returns the agents that work in the runs of an automation. */
+/** Returns the agents that work in the runs of an automation. The last one is the reviewer of its landings, if it names one. */
 export async function automationAgents(
   definition: Definition,
   tenantId: string,
   { catalogues, defaultAgent }: CostLimitChecks,
 ): Promise<string[]> {
-  const { steps, agentType, projectId } = definition;
+  const { steps, agentType, projectId, policy } = definition;
   const ofProject = async () => (projectId === undefined ? undefined : defaultAgent(tenantId, projectId));
   const fallback = agentType ?? (await ofProject()) ?? (await catalogues.of(tenantId)).defaultType();
-  return steps?.flatMap((step) => (step.type === "agent" ? [stepAgent(step, steps) ?? fallback] : [])) ?? [fallback];
+  const authors = steps?.flatMap((step) => (step.type === "agent" ? [stepAgent(step, steps) ?? fallback] : [])) ?? [fallback];
+  return [...authors, ...(policy?.land?.reviewer === undefined ? [] : [policy.land.reviewer])];
 }

@@ -11,7 +11,7 @@ import { checkEntryTypes } from "../audit/entry-types.ts";
 import { SESSION_RETENTION } from "../settings/values/known-settings.ts";
 import type { Definition } from "./automation.ts";
 import { automationAgents, type CostLimitChecks } from "./check-cost-limit.ts";
-import { hasAgentOfAutomation } from "./policy.ts";
+import { hasAgentOfAutomation, readsStrangers } from "./policy.ts";
 import { checkGithubResults } from "./posts/check-github.ts";
 import { cronSchedule, isTimeZone } from "./triggers/cron-schedule.ts";
 
@@ -63,6 +63,8 @@ export async function checkDefinition(definition: Definition, given: object, ten
   checkRetention(definition);
   if ("triggers" in given) checkTriggers(triggers, now());
   if ("agentType" in given && agentType !== undefined) await checkAgent(agentType, tenantId);
+  const reviewer = definition.policy?.land?.reviewer;
+  if ("policy" in given && reviewer !== undefined) await checkAgent(reviewer, tenantId);
   if ("projectId" in given && projectId !== undefined && !(await hasProject(tenantId, projectId)))
     throw new GatewayError("NOT_FOUND", "The project does not exist.", {
       details: [{ path: "/projectId", message: "names no project" }],
@@ -154,12 +156,17 @@ function checkLanding({ policy: { land } = {}, projectId, review, steps, session
   }
 }
 
-/** Checks that the pull requests of an automation can be reviewed. @throws GatewayError NOT_FOUND, INVALID_MESSAGE */
+/** Checks that the pull requests or the landings of an automation can be reviewed. @throws GatewayError NOT_FOUND, INVALID_MESSAGE */
 export async function checkReview(definition: Definition, tenantId: string, checks: HostChecks): Promise<void> {
-  if (definition.review === undefined) return;
-  found(await checks.repositories.read(tenantId, definition.review.repositoryId), "repository");
-  const [agentType = ""] = await automationAgents(definition, tenantId, checks);
+  const { review, policy: { land } = {} } = definition;
+  if (review !== undefined) found(await checks.repositories.read(tenantId, review.repositoryId), "repository");
+  else if (land === undefined || land.skipReview || !readsStrangers(definition)) return;
+  const agentType = (await automationAgents(definition, tenantId, checks)).at(-1) ?? "";
   if (checks.sandboxPolicy.isolationOf(agentType) !== undefined) return;
+  if (review === undefined) {
+    const summary = `Strangers can write the text of a webhook or an event, but the reviewer "${agentType}" runs without a sandbox. Turn it on with diminuendo --sandbox, or ask the operator.`;
+    throw invalidField("/policy/land/reviewer", "must be an agent with a sandbox", summary);
+  }
   const summary = `Pull requests have other people's code, but the agent "${agentType}" runs without a sandbox. Ask the operator for one.`;
   throw invalidField("/review", "requires an agent with a sandbox", summary);
 }

@@ -28,9 +28,8 @@ export function statedPolicy(definition: Definition): AutomationPolicy {
 /** @param input data of a run, which can come from a trigger that the automation no longer has */
 export function effectivePolicy(definition: Definition, input: Run["input"] = {}): EffectivePolicy {
   if (definition.policy === undefined) return ATTENDED;
-  const isExposed = readsStrangers(definition) || "body" in input || "event" in input;
   const { land: _land, ...ofAgents } = definition.policy;
-  return { ...(isExposed ? READ_ONLY : ATTENDED), ...ofAgents };
+  return { ...(isExposed({ definition, input }) ? READ_ONLY : ATTENDED), ...ofAgents };
 }
 
 /** Returns `permissions` for the landing of a run. Where the run asks only by default, the landing has its own default. */
@@ -63,12 +62,22 @@ export function fitsOwnSession({ definition, input }: Run, current: Definition):
   const sessionOf = (run: Run) => {
     const { session, agentType, projectId } = run.definition;
     const { settings, restrictions } = agentTerms(run);
-    return [session, agentType, projectId, settings, restrictions];
+    return [session, agentType, projectId, settings, restrictions, isExposed(run)];
   };
   return isDeepStrictEqual(sessionOf({ definition, input }), sessionOf({ definition: current, input: {} }));
 }
 
-function readsStrangers({ triggers }: Definition): boolean {
+/** Returns the metadata of a session that a run creates. See `isScheduled`. */
+export function sessionMetadata(run: Run & Pick<StoredRun, "id" | "automationId">, step?: string): Record<string, unknown> {
+  const { id: runId, automationId } = run;
+  return { automation: { automationId, runId, ...omitUndefined({ step }), ...(!isExposed(run) && { isScheduled: true }) } };
+}
+
+function isExposed({ definition, input }: Run): boolean {
+  return readsStrangers(definition) || "body" in input || "event" in input;
+}
+
+export function readsStrangers({ triggers }: Definition): boolean {
   return triggers.some(({ type }) => type === "webhook" || type === "event");
 }
 

@@ -18,7 +18,7 @@ import { blameDailyLimit, dayOf } from "./limits/daily-limits.ts";
 import { type FinishOptions, finishRun } from "./limits/finish-run.ts";
 import { countCost, holdDuringPause } from "./limits/limit-store.ts";
 import { RunAgents, type RunAgentsOptions } from "./limits/run-agents.ts";
-import { agentTerms, fitsOwnSession } from "./policy.ts";
+import { agentTerms, fitsOwnSession, sessionMetadata } from "./policy.ts";
 import { postResult } from "./posts/post-result.ts";
 import { giveUpRun, reportRun } from "./run-notices.ts";
 import { assignRunTurn, endRun, RUN_JOB, type RunEnd, type RunInput, setRunSession } from "./run-store.ts";
@@ -119,7 +119,7 @@ async function work(
       clientTurnId: run.id,
       terms: agentTerms(run),
       sessionId: run.sessionId ?? (isOwn ? automation.sessionId : null),
-      newSession: { name: automation.name, agentType, projectId, metadata: { automation: { automationId: automation.id, runId: run.id } } },
+      newSession: { name: automation.name, agentType, projectId, metadata: sessionMetadata(run) },
       onCreated: ({ id }) => [setRunSession(run.id, id), ...(isOwn ? [setOwnSession(automation, id)] : [])],
       assignment: assignRunTurn(run.id),
       correlationId: run.id,

@@ -177,7 +177,7 @@ test("an imported automation that lands its work is paused", async () => {
   const [automation, project] = [files["automations.jsonl"], files["projects.jsonl"]].map((line) => JSON.parse(String(line)));
   const definition = { ...automation.definition, session: "new", projectId: project.id, policy: { land: { way: "folder" } } };
   await ada.import(await archiveOf({ ...files, "automations.jsonl": lines({ ...automation, definition, createdBy: "ada" }) }));
-  const paused = { state: "paused", problem: expect.stringContaining("without a review"), policy: { land: { maxRounds: 3 } } };
+  const paused = { state: "paused", problem: expect.stringContaining("lands its work"), policy: { land: { maxRounds: 3 } } };
   expect(await ada.items("automations")).toMatchObject([paused]);
 });
 

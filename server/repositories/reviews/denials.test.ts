@@ -47,17 +47,36 @@ test("choosing the reviewer of a landing needs session:create", async () => {
   expect(await outcomeOf(async () => (await prepared()).admit(memberWithout("session:create")))).toMatch(/^FORBIDDEN.*session:create/);
 });
 
-test.each([{ source: { pullRequest: 7 } }, { metadata: { automation: {} } }])("the reviewer of %j needs a sandbox", async (fields) => {
+test.each([
+  { source: { pullRequest: 7 } },
+  { metadata: { automation: {} } },
+  { metadata: { room: {} } },
+  { metadata: { slack: { thread: "1" } } },
+])("the reviewer of %j needs a sandbox", async (fields) => {
   const { session, create } = await prepared();
   Object.assign(session.record, fields);
   expect(await outcomeOf(() => create({}))).toMatch(/^INVALID_STATE: .*needs a sandbox/);
   expect(await outcomeOf(() => create({ agentType: "boxed" }))).toBe("passed");
 });
 
+const SCHEDULED = { metadata: { automation: { isScheduled: true } } };
+
+test("the reviewer of a scheduled run needs a sandbox only if the run had one, or has other people's code", async () => {
+  const outcomeWith = async (fields: object) => {
+    const { session, create } = await prepared();
+    Object.assign(session.record, SCHEDULED, fields);
+    return outcomeOf(() => create({}));
+  };
+  expect(await outcomeWith({})).toBe("passed");
+  for (const fields of [{ agentType: "boxed" }, { source: { pullRequest: 7 } }, { restrictions: { credentials: "none" } }])
+    expect(await outcomeWith(fields)).toMatch(/^INVALID_STATE: .*needs a sandbox/);
+});
+
 test.each([
   [{}, ["ANTHROPIC_API_KEY", "DEPLOY_TOKEN", "tickets"]],
   [{ source: { pullRequest: 7 } }, ["ANTHROPIC_API_KEY"]],
   [{ metadata: { automation: {} } }, ["ANTHROPIC_API_KEY"]],
+  [SCHEDULED, ["ANTHROPIC_API_KEY"]],
 ])("of credentials and MCP servers, the reviewer of %j gets %j", async (author, expected) => {
   const catalogue = new AgentCatalogue({
     reviewer: {
@@ -71,7 +90,7 @@ test.each([
   sources.add(agentCredentials(stub({ catalogue, credentials: { find: async () => "secret" }, claim: async () => null })));
   const none = async () => [];
   sources.add(new McpServers(stub({ catalogues: { operator: catalogue }, store: { list: none }, connections: { claim: none } })).provide);
-  const session = { agentType: "reviewer", restrictions: restrictionsFor(stub({ metadata: {}, ...author })) };
+  const session = { agentType: "reviewer", restrictions: restrictionsFor(stub({ metadata: {}, ...author }), true) };
   const { environment, mcpServers = [] } = await sources.collect(stub({ session }));
   expect([...Object.keys(environment), ...mcpServers.map(({ name }) => name)]).toEqual(expected);
 });

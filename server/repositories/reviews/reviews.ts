@@ -18,7 +18,7 @@ import { upToDateQuery } from "../../sessions/history/history.ts";
 import { readFormerAuthor, readPrompts } from "../../sessions/history/prompts.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
-import { isUnattended } from "../../sessions/session-kinds.ts";
+import { isScheduled, isUnattended } from "../../sessions/session-kinds.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { OutputChecker } from "../../sessions/structured-output/output-checker.ts";
 import { diffExcerpt } from "../drafts/diff-excerpt.ts";
@@ -120,7 +120,7 @@ export class Reviews {
       await session.workspace.storeFolder();
       const review: StoredReview = {
         ...{ id, sessionId: session.record.id, ...terms, ...work, state: "reviewing", step: 1, due: [], findings: [] },
-        restrictions: restrictionsFor(session.record),
+        restrictions: this.#restrictionsFor(session.record, agentType),
         ...omitUndefined({ landingId: request.part?.landingId }),
         isAutomatic: allowance !== undefined,
         requester: { ...requesterOf(membership), isAutomatic: call.isAutomatic || membership.key !== null },
@@ -227,10 +227,16 @@ export class Reviews {
 
   /** Returns whether the reviewer has a sandbox. @throws GatewayError INVALID_STATE if it needs one */
   #checkSandbox(record: SessionRecord, agentType: string): boolean {
-    const { hosts, credentials } = restrictionsFor(record);
+    const { hosts, credentials } = this.#restrictionsFor(record, agentType);
     const isSandboxed = this.#parts.sessions.sandboxPolicy.isolationOf(agentType, hosts) !== undefined;
     if (!isSandboxed && credentials === "none") throw new GatewayError("INVALID_STATE", NEEDS_SANDBOX);
     return isSandboxed;
+  }
+
+  #restrictionsFor(record: SessionRecord, reviewer: string): SessionRestrictions {
+    const { sandboxPolicy } = this.#parts.sessions;
+    const hasSandbox = [record.agentType, reviewer].some((agentType) => sandboxPolicy.isolationOf(agentType) !== undefined);
+    return restrictionsFor(record, hasSandbox);
   }
 
   #admitApprover({ membership: { tenantId, userId } }: SessionCall): Promise<void> {
@@ -306,8 +312,12 @@ export async function answerSchema(): Promise<string> {
   return schema;
 }
 
-/** Returns the restrictions of a session's reviewer. Pure. */
-export function restrictionsFor(record: SessionRecord): SessionRestrictions {
-  const isOfOthers = record.source?.pullRequest !== undefined || isUnattended(record);
+/**
+ * Returns the restrictions of a session's reviewer. That of a scheduled run needs no sandbox if the run had none. Pure.
+ *
+ * @param hasSandbox whether the author or the reviewer has one
+ */
+export function restrictionsFor(record: SessionRecord, hasSandbox: boolean): SessionRestrictions {
+  const isOfOthers = record.source?.pullRequest !== undefined || (isUnattended(record) && (hasSandbox || !isScheduled(record)));
   return { ...record.restrictions, git: "read", ...(isOfOthers && { credentials: "none" }) };
 }

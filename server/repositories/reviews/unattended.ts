@@ -90,8 +90,10 @@ async function startAutomatically(
   if (origin === undefined || isJobTurn(origin.clientTurnId)) return "done";
   if (await store.hasRunning(tenantId, record.id)) return "later";
   const { agentType, maxRounds, maxCost } = settings;
-  const automationId = origin.clientTurnId ? await parts.automationCosts.causeOf(tenantId, record.id, origin.clientTurnId) : undefined;
-  const limits = omitUndefined({ cost: maxCost === undefined ? undefined : toMicros(maxCost), automationId });
+  const run = origin.clientTurnId ? await parts.automationCosts.causeOf(tenantId, record.id, origin.clientTurnId) : undefined;
+  // The landing has its own review, and may not have started yet.
+  if (run?.lands) return "done";
+  const limits = omitUndefined({ cost: maxCost === undefined ? undefined : toMicros(maxCost), automationId: run?.automationId });
   // Nobody would answer the author of an unattended session, or deliver its fix.
   const allowance = "allowance" in input ? input.allowance : { rounds: isUnattended(record) ? 0 : maxRounds, ...limits };
   if ((allowance.cost ?? 1) <= 0) return "done";

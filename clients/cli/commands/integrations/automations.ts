@@ -14,6 +14,7 @@ import { agentChoicesOf } from "../../../shared/sandbox-notes.ts";
 import type { Options } from "../../arguments.ts";
 import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
+import { UsageError } from "../../errors.ts";
 import { noteMissingSandbox, readSettings, SETTING_OPTIONS } from "../../options/agent-settings.ts";
 import { readJson } from "../../options/json-file.ts";
 import { listing, type Result } from "../../output.ts";
@@ -35,7 +36,11 @@ const POLICY_OPTIONS = {
     choices: ["dismiss", "ask"],
   },
   git: { value: "ACCESS", about: "read or write (default: write; with --event, read)", choices: ["read", "write"] },
-  land: { value: "WAY", about: "land the work of each run, unreviewed", choices: ["folder", "remote", "pull-request"] },
+  land: { value: "WAY", about: "land the work of each run, once an agent has reviewed it", choices: ["folder", "remote", "pull-request"] },
+  reviewer: { value: "AGENT", about: "with --land: agent that reviews the work (default: the repository's, or the automation's own)" },
+  "skip-review": { about: "with --land: land the work although nobody has read it" },
+  "changes-tests": { value: "PATH", about: "with --land: existing tests that a run may change; repeat it for several", multiple: true },
+  "max-minutes": { value: "MINUTES", about: "with --land: time limit for each repair (default: 120)", isCount: true },
   host: { value: "HOST", about: "the only host that the agent reaches, or none; repeat it for several", multiple: true },
 } as const satisfies Options;
 
@@ -282,12 +287,22 @@ function githubPostText(post: GithubPost | undefined): string | undefined {
 }
 
 /** Reads the values of `POLICY_OPTIONS`. Pure. */
-function readPolicy({ permissions, questions, git, host, land }: OptionValues<typeof POLICY_OPTIONS>): AutomationPolicy {
+function readPolicy(options: OptionValues<typeof POLICY_OPTIONS>): AutomationPolicy {
+  const { permissions, questions, git, host, land, reviewer, "changes-tests": tests, "max-minutes": maxMinutes } = options;
+  const terms = {
+    ...(reviewer !== undefined && { reviewer }),
+    ...(options["skip-review"] && { skipReview: true }),
+    ...(tests.length > 0 && { changesTests: [...tests] }),
+    ...(maxMinutes !== undefined && { maxMinutes }),
+  };
+  if (land === undefined && Object.keys(terms).length > 0) {
+    throw new UsageError("--reviewer, --skip-review, --changes-tests and --max-minutes require --land.");
+  }
   return {
     ...(permissions && { permissions }),
     ...(questions && { questions }),
     ...(git && { git }),
-    ...(land && { land: { way: land === "pull-request" ? "pull_request" : land } }),
+    ...(land && { land: { way: land === "pull-request" ? "pull_request" : land, ...terms } }),
     ...(host.length > 0 && { hosts: [...host] }),
   };
 }

@@ -3,6 +3,7 @@ import type { Statement } from "../../../core/storage/requests.ts";
 import type { AutomationCosts } from "../../../repositories/jobs/automation-costs.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
 import { AutomationStore } from "../automation-store.ts";
+import { RunStore } from "../run-store.ts";
 import { dailyLimitError, dayOf, millionths } from "./daily-limits.ts";
 import { addCost, LimitStore } from "./limit-store.ts";
 
@@ -11,13 +12,16 @@ const CAUSE = `SELECT automation_id AS id FROM automation_runs WHERE id = ?
 
 /** Counts work against `maxCostPerDay` while it runs. It is created before the module, because landings and reviews need it. */
 export function dailyCosts({ storage, now }: Pick<ModuleContext, "storage" | "now">): AutomationCosts {
-  const [automations, limitStore] = [new AutomationStore(storage), new LimitStore(storage)];
+  const [automations, runs, limitStore] = [new AutomationStore(storage), new RunStore(storage), new LimitStore(storage)];
   return {
     async causeOf(tenantId, sessionId, clientTurnId) {
       // The turn of a step, and one that is repeated after a restart, has a suffix after the ID of its run.
       const [runId = ""] = clientTurnId.split(/[./]/);
       const [run] = await storage.query<{ id: string }>({ kind: "registry", tenantId }, CAUSE, [runId, sessionId, sessionId]);
-      return run?.id;
+      if (run === undefined) return undefined;
+      // The creator may have turned landing on or off during the run.
+      const versions = await Promise.all([runs.read(tenantId, runId), automations.read(tenantId, run.id)]);
+      return { automationId: run.id, lands: versions.every((each) => each?.definition.policy?.land !== undefined) };
     },
     add: (automationId, cost): Statement => addCost(automationId, dayOf(now()), cost),
     async left(tenantId, automationId) {

@@ -13,7 +13,7 @@ import type { AgentTurnResult } from "../../../sessions/api/background/turn-outc
 import { EMPTY_PROMPT, reportedPrompt } from "../answer.ts";
 import type { StoredAutomation, StoredRun } from "../automation.ts";
 import { stepAgent } from "../automation.ts";
-import { agentTerms } from "../policy.ts";
+import { agentTerms, sessionMetadata } from "../policy.ts";
 import { askForDecision, withdrawQuestions } from "../run-notices.ts";
 import { type RunEnd, resumeRun, suspendRun } from "../run-store.ts";
 import { renderTemplate } from "../template.ts";
@@ -203,7 +203,7 @@ export class WorkflowRun {
         name: shortened(`${automation.name}: ${name}`, SCALARS.SessionName.maxLength),
         agentType: stepAgent(definition, steps) ?? run.definition.agentType,
         projectId,
-        metadata: { automation: { automationId: automation.id, runId: run.id, step: name } },
+        metadata: sessionMetadata(run, name),
       },
       onCreated: ({ id }) => [assignSession(run.id, place, id)],
       assignment: assignTurn(run.id, place),

@@ -89,6 +89,6 @@ async function reasonToPause({ createdBy }: ArchivedAutomation, definition: Defi
   if (definition.triggers.some((trigger) => trigger.type === "webhook" && trigger.scheme !== "none")) {
     return "An archive contains no secrets. Enter the secret of its webhook, and resume it.";
   }
-  if (definition.policy?.land !== undefined) return "It lands its work without a review. Check it, and resume it.";
+  if (definition.policy?.land !== undefined) return "It lands its work by itself. Check it, and resume it.";
   return createdBy === by.userId ? null : "Another user has written it, and now it acts for you. Check it, and resume it.";
 }

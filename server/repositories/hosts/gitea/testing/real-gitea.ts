@@ -39,6 +39,8 @@ DB_TYPE = sqlite3
 SQLITE_TIMEOUT = 20000
 [security]
 INSTALL_LOCK = true
+[webhook]
+ALLOWED_HOST_LIST = loopback
 [cron.update_checker]
 ENABLED = false
 `;

@@ -7,16 +7,20 @@ import java.util.Objects;
 
 /**
  * Choices for the landings of an automation. Repairs use {@code permissions} of its policy. If that is omitted, they use {@code reject} with a
- * webhook or event trigger, and otherwise {@code routine}. By default they have the cost limit of the run. They count towards {@code maxCostPerDay}.
+ * webhook or event trigger, and otherwise {@code routine}. By default, reviews and repairs together have the cost limit of the run. They count
+ * towards {@code maxCostPerDay}.
+ * <p>All changes of a run count as new code that no person has read, including its own commits. A reviewer reads them in place of the
+ * repository's automatic review. With a webhook or event trigger, the reviewer needs a sandbox. Saving fails with {@code INVALID_MESSAGE} if
+ * {@code reviewer}, or else the automation's agent, has none. If the reviewer has lost its sandbox since, the work does not land.
  * <p>A merge at a server requires {@code credential:manage}. The gateway checks that when the automation is saved, started, resumed or imported, and
  * checks the creator's permissions again when the landing starts and merges. An imported automation that lands is paused. Repairs also use
  * {@code git} and {@code hosts} of the run.
  * <p>A run succeeds once its landing has started, or if it has changed no files. If the landing cannot start, the run fails and the work stays
  * in its session. That includes a session in which another member has sent a prompt, steered, answered a question or saved a file. Other
  * changes, such as those in a terminal, are not detected. Removing {@code land} also applies to runs that are working.
- * <p>The next run does not wait for the landing, and the landing does not wait for an automatic review. The commit has the name of the
- * automation, unless the agent has committed its work. Webhooks about the landing's pull request, checks and merge do not start the
- * automation again. The gateway can miss one that arrives before the server's response, for example from a merge queue.
+ * <p>The next run does not wait for the landing. The commit has the name of the automation, unless the agent has committed its work. Webhooks
+ * about the landing's pull request, checks and merge do not start the automation again. The gateway can miss one that arrives before the
+ * server's response, for example from a merge queue.
  * @param way Way in which a landing reaches its base.
  * <ul>
  * <li>{@code folder}: the gateway merges into the branch of the repository's folder.

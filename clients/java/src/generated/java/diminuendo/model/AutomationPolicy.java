@@ -17,7 +17,7 @@ import java.util.List;
  * @param git Whether the agent can only fetch, or also push as in any other session. Values: {@code read}, {@code write}. Optional.
  * @param hosts The only hosts that the agent can reach. By default all that the operator permits. Fails with {@code INVALID_MESSAGE} for a host that the
  * operator does not permit, and if an agent of the automation has no sandbox. Optional.
- * @param land Lands the changes of each successful run, without a review. Off by default. Saving, starting or resuming the automation then requires
+ * @param land Lands the changes of each successful run, as work that is approved in advance. Off by default. Saving, starting or resuming it requires
  * the permissions of that landing. It needs a project, and excludes {@code steps}, {@code review}, the session {@code own} and the post {@code pullRequest}. Optional.
  */
 public record AutomationPolicy(
@@ -56,7 +56,7 @@ public record AutomationPolicy(
      */
     public Builder hosts(List<String> value) { this.hosts = value; return this; }
     /**
-     * Lands the changes of each successful run, without a review. Off by default. Saving, starting or resuming the automation then requires
+     * Lands the changes of each successful run, as work that is approved in advance. Off by default. Saving, starting or resuming it requires
      * the permissions of that landing. It needs a project, and excludes {@code steps}, {@code review}, the session {@code own} and the post {@code pullRequest}. Optional.
      */
     public Builder land(AutomationLanding value) { this.land = value; return this; }
