@@ -36,7 +36,7 @@ union NotificationKind {
   /** A landing that the person has approved is held, or has begun to wait for something other than its work. */
   landingHeld: "landingHeld",
 
-  /** An automation reports a result. */
+  /** An automation reports a result, or a job of tasks has come to rest. */
   report: "report",
 
   /** A disk of the gateway is almost full. Only operators receive it, by all channels. */

@@ -93,8 +93,11 @@ model QuietHours {
  * failed run has its own notification.
  *
  * `landingHeld` goes to the member who approved the landing last, and is closed when somebody continues the landing, or it ends. If that
- * member can no longer continue it, it goes to the creator of the session, or else to the owners who can see the session. The turns of repairs
- * notify only of requests and pauses.
+ * member can no longer continue it, it goes to the creator of the session, or else to the owners who can see the session. The turns of its
+ * task, its repairs and its reviewers notify only of requests and pauses. Waiting for other tasks notifies nobody.
+ *
+ * The approvers of a `job` get one `report` when each of its landings has ended, is held, or waits behind a held one of that job. It covers
+ * the sessions that they can see. A member gets none if their own stop has brought the job to rest.
  *
  * Emails show HTML in the reports and questions of automations as text, and images as links. Like webhooks, push services must be public or
  * in a network of `WEBHOOK_ALLOW`.

@@ -30,6 +30,13 @@ test("an automation is created, planned, run, paused and deleted", async () => {
   });
 });
 
+test("the options of a landing require --land", async () => {
+  const options = ["--reviewer", "echo", "--skip-review", "--changes-tests", "tests/", "--max-minutes", "5"];
+  expect(await run("create", "Tidy", "Go", ...options)).toMatchObject({ code: 2, errors: expect.stringContaining("require --land") });
+  const contradictory = await run("create", "Tidy", "Go", "--land", "folder", ...options);
+  expect(contradictory).toMatchObject({ code: 1, errors: expect.stringContaining("excludes a reviewer") });
+});
+
 test("an automation is defined by a file, and its decisions are made", async () => {
   const file = join(await temporaryFolder(), "release.json");
   const steps = ["first", "second"].map((name) => ({ type: "approval", name, question: "Continue?" }));

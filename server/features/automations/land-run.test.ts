@@ -1,23 +1,21 @@
 import { readFile, rename, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { ScriptedAgents, type ScriptedTurn } from "../../agents/testing/scripted-agents.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { PATIENT } from "../../repositories/comparisons/testing/test-comparisons.ts";
 import { landingClient } from "../../repositories/landings/testing/test-landings.ts";
 import { Checkpoints } from "../../sessions/git/checkpoints.ts";
 import { GitError } from "../../sessions/git/git.ts";
-import { isUnattended } from "../../sessions/session-kinds.ts";
 import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
 import { createRepository } from "../../test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
 
-vi.mock("../../sessions/session-kinds.ts", { spy: true });
-
 const HOOKED = { name: "Tidy", prompt: "Go", triggers: [{ type: "webhook", scheme: "none" }] };
-const INTO_FOLDER = { land: { way: "folder" } };
-const AT_SERVER = { land: { way: "remote" } };
+const INTO_FOLDER = { land: { way: "folder", skipReview: true } };
+const REVIEWED = { land: { way: "folder" } };
+const AT_SERVER = { land: { way: "remote", skipReview: true } };
 
 /** Starts a gateway with a project whose tests fail if its notes say "broken". */
 async function openProject(settings: object = { testCommand: "! git grep broken notes.txt" }) {
@@ -25,12 +23,13 @@ async function openProject(settings: object = { testCommand: "! git grep broken 
   agents.catalogue.pricing = () => ({ reserve: "1", outputTokens: "1" });
   const config = { repositoryRoots: [{ tenantId: null, path: tmpdir() }] };
   const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue, config });
-  const [tenant, location] = [await AccessTenant.on(gateway), await createRepository({ "notes.txt": "old" })];
+  const [tenant, location] = [await AccessTenant.on(gateway), await createRepository({ "notes.txt": "old", "tests/notes.sh": "" })];
   const { id: repositoryId } = await tenant.ok("ada", "POST repositories", { kind: "folder", location, ...settings });
   const { id: projectId } = await tenant.ok("ada", "POST projects", { name: "Shop", source: { repositoryId } });
   /** Starts a run of a new automation of Bob, whose agent has written the notes and is still working. */
-  async function begin(notes: string, policy: object = INTO_FOLDER) {
-    const path = `automations/${(await tenant.ok("bob", "POST automations", { ...HOOKED, agentType: "scripted", projectId, policy })).id}`;
+  async function begin(notes: string, policy: object = INTO_FOLDER, triggers = HOOKED.triggers) {
+    const body = { ...HOOKED, agentType: "scripted", projectId, policy, triggers };
+    const path = `automations/${(await tenant.ok("bob", "POST automations", body)).id}`;
     const { id } = await tenant.ok("bob", `POST ${path}/run`);
     const read = () => tenant.ok("ada", `GET automation-runs/${id}`);
     const [turn, { sessionId }] = [await agents.next(), await read()];
@@ -108,13 +107,35 @@ test("repairs count towards the daily cost, once, and end at its limit", async (
   await agents.next();
 });
 
+test("the only review of a run that lands counts towards the daily cost, and holds the landing at its limit", async () => {
+  const { tenant, agents, begin, repositoryId, landings } = await openProject();
+  await tenant.ok("ada", `PATCH repositories/${repositoryId}`, { autoReview: { agentType: "scripted", maxRounds: 0 } });
+  const { path, sessionId, turn, end } = await begin("new", REVIEWED, []);
+  await tenant.ok("bob", `PATCH ${path}`, { maxCostPerDay: "5" });
+  spend(turn, 1);
+  await end();
+  spend(await agents.next(), 4.5);
+  expect(await landings.until(sessionId)).toMatchObject({ state: "held", message: expect.stringContaining("daily cost limit") });
+  const { items } = await tenant.ok("bob", `GET sessions/${sessionId}/reviews`);
+  expect(items).toHaveLength(1);
+  const reviewer = await tenant.ok("bob", `GET sessions/${items[0].reviewerSessionId}`);
+  expect([reviewer.credentialScope, reviewer.restrictions]).toEqual(["shared", { git: "read" }]);
+});
+
+test("the work of a webhook does not land without a sandbox for its reviewer, even if the trigger is gone by then", async () => {
+  const { tenant, begin, landings } = await openProject();
+  const { path, sessionId, end } = await begin("new");
+  await tenant.ok("bob", `PATCH ${path}`, { triggers: [], policy: REVIEWED });
+  expect(await end()).toMatchObject({ status: "failed", error: { message: expect.stringContaining("needs a sandbox") } });
+  expect(await landings.latest(sessionId)).toBeUndefined();
+  const unknown = await tenant.call("bob", `PATCH ${path}`, { policy: { land: { way: "folder", reviewer: "nobody" } } });
+  expect(unknown.text).toContain("AGENT_NOT_FOUND");
+});
+
 test("an automatic review counts towards the daily cost, and a run ends if that uses up the day meanwhile", async () => {
-  // The reviewer of an unattended session needs a sandbox, which a scripted agent cannot have.
-  const unattended = vi.mocked(isUnattended).mockReturnValue(false);
-  onTestFinished(() => void unattended.mockReset());
   const { tenant, agents, begin, repositoryId } = await openProject();
   await tenant.ok("ada", `PATCH repositories/${repositoryId}`, { autoReview: { agentType: "scripted", maxRounds: 0 } });
-  const { path, sessionId, turn, end } = await begin("new", {});
+  const { path, sessionId, turn, end } = await begin("new", {}, []);
   await tenant.ok("bob", `PATCH ${path}`, { maxCostPerDay: "5" });
   spend(turn, 1);
   await end();
@@ -197,7 +218,7 @@ test("whoever directs an automation must be allowed its landings", async () => {
   for (const action of ["run", "resume", "rotate-url"])
     await tenant.expectDenied("bob", [`POST ${path}/${action}`], "credential:manage", path);
   expect(await tenant.ok("bob", `GET ${path}`)).not.toHaveProperty("webhookUrl");
-  const policy = { land: { way: "pull_request", stopBeforeMerge: true } };
+  const policy = { land: { way: "pull_request", stopBeforeMerge: true, skipReview: true } };
   expect(await tenant.ok("bob", `PATCH ${path}`, { policy })).toMatchObject({
     policy: { land: { maxRounds: 3 } },
     webhookUrl: expect.any(String),
@@ -217,6 +238,9 @@ test("settings that a landing would ignore are rejected", async () => {
     ["/policy/land", { github: { post: "pullRequest" } }],
     ["/policy/land", landing({ permissions: "allow" })],
     ["/policy/land/stopBeforeMerge", landing({ stopBeforeMerge: true })],
+    ["/policy/land/skipReview", landing({ reviewer: "scripted", skipReview: true })],
+    ["/policy/land/reviewer", landing({})],
+    ["/policy/land/reviewer", { ...landing({ reviewer: "scripted" }), triggers: [{ type: "event", types: ["turn.failed"] }] }],
     ["/policy/land/maxCost", landing({ maxCost: "1" })],
   ] as const) {
     const { status, text } = await tenant.call("ada", "POST automations", {

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
 import type { Automation, InboxPage, PermissionOption, Session } from "../../../generated/gateway/types.ts";
 import { type ScriptedTurn, scriptedSettings } from "../../agents/testing/scripted-agents.ts";
+import { stub } from "../../core/request/testing/access-checks.ts";
 import type { Definition } from "./automation.ts";
-import { effectivePolicy, repairPermissionsOf, statedPolicy } from "./policy.ts";
+import { effectivePolicy, fitsOwnSession, repairPermissionsOf, statedPolicy } from "./policy.ts";
 import { AUTOMATIONS, AutomatedGateway } from "./testing/automated-gateway.ts";
 
 const OPTIONS: PermissionOption[] = (["allow_always", "allow_once", "reject_once"] as const).map((kind) => ({
@@ -18,6 +19,11 @@ const BASE = { session: "new", triggers: [], overlap: "skip", catchUp: "one", ti
 const permission = async ({ output }: ScriptedTurn) => (await output.requestPermission({ title: "Publish", options: OPTIONS })).optionId;
 const patch = async (acme: AutomatedGateway, id: string, body: object) =>
   (await acme.call<Automation>("PATCH", `${AUTOMATIONS}/${id}`, body)).body;
+
+test("the session of scheduled runs gets no text of strangers, whatever the policy", () => {
+  const definition: Definition = stub({ session: "own", triggers: [], policy: { git: "write" } });
+  expect([{}, { body: "" }].map((input) => fitsOwnSession({ definition, input }, definition))).toEqual([true, false]);
+});
 
 test("text of strangers makes a run read-only, unless the automation says otherwise or is older than policies", () => {
   const former = { ...BASE, ...WEBHOOK };

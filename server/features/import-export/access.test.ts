@@ -175,9 +175,10 @@ test("an imported automation that lands its work is paused", async () => {
   const { ada } = await started();
   const files = await tenantOf();
   const [automation, project] = [files["automations.jsonl"], files["projects.jsonl"]].map((line) => JSON.parse(String(line)));
-  const definition = { ...automation.definition, session: "new", projectId: project.id, policy: { land: { way: "folder" } } };
+  const land = { way: "folder", skipReview: true, changesTests: ["tests/a.sh"], maxMinutes: 5 };
+  const definition = { ...automation.definition, session: "new", projectId: project.id, policy: { land } };
   await ada.import(await archiveOf({ ...files, "automations.jsonl": lines({ ...automation, definition, createdBy: "ada" }) }));
-  const paused = { state: "paused", problem: expect.stringContaining("lands its work"), policy: { land: { maxRounds: 3 } } };
+  const paused = { state: "paused", problem: expect.stringContaining("lands its work"), policy: { land: { ...land, maxRounds: 3 } } };
   expect(await ada.items("automations")).toMatchObject([paused]);
 });
 

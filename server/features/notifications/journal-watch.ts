@@ -4,16 +4,20 @@ import { maySee } from "../../core/request/session-access.ts";
 import type { StoredEntry } from "../../core/storage/journal-entry.ts";
 import { isInterimEnd } from "../../core/storage/projections/session-entries.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { textAt } from "../../core/util/objects.ts";
 import type { MemberDirectory } from "../../identity/people/members/member-directory.ts";
 import type { LandingStore } from "../../repositories/landings/landing-store.ts";
 import { QUOTE_OPENING } from "../../repositories/landings/stored-landing.ts";
+import type { ReviewStore } from "../../repositories/reviews/review-store.ts";
 import type { BackgroundSessions } from "../../sessions/api/background/background-sessions.ts";
 import type { Broadcaster } from "../../sessions/log/broadcaster.ts";
+import { isReviewer } from "../../sessions/session-kinds.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import { readSession } from "../../sessions/session-store.ts";
 import type { DeliveryService } from "./delivery.ts";
 import type { InboxFeed } from "./inbox/inbox-feed.ts";
 import { closeItems, type InboxStore } from "./inbox/inbox-store.ts";
+import { summarizeJob } from "./job-summary.ts";
 import { type Notice, notify, withdrawNotice } from "./notice.ts";
 import { recipientsOf } from "./recipients.ts";
 import type { Reminders } from "./requests/reminders.ts";
@@ -25,7 +29,8 @@ export interface JournalWatchOptions extends Pick<ModuleContext, "storage" | "ga
   readonly broadcaster: Pick<Broadcaster, "participants">;
   readonly sessions: Pick<BackgroundSessions, "summary">;
   readonly settings: Pick<NotificationSettingsStore, "read">;
-  readonly landings: Pick<LandingStore, "read" | "approvedBy">;
+  readonly landings: Pick<LandingStore, "read" | "list" | "ofJob" | "approvedBy">;
+  readonly reviews: Pick<ReviewStore, "read">;
   readonly inbox: InboxStore;
   readonly feed: InboxFeed;
   readonly delivery: Pick<DeliveryService, "clear">;
@@ -39,6 +44,8 @@ const OWNER_MS = 5000;
 
 /** Texts of failed turns that people can do something about are in the session. */
 const ENDINGS = { "turn.completed": "The agent has finished.", "turn.failed": "The turn has failed." } as const;
+
+const LANDING_RESULTS = ["landing.held", "landing.landed", "landing.ready", "landing.stopped"];
 
 /** The starts and ends of turns among the newest entries of a session, newest first. */
 const RECENT_TURNS = `
@@ -69,7 +76,10 @@ export class JournalWatch {
   async read(tenantId: string, entries: readonly StoredEntry[]): Promise<Statement[]> {
     const statements: Statement[] = [];
     const absent = await this.#absentUsers(tenantId, entries);
-    for (const entry of entries) statements.push(...(await this.#follow(tenantId, entry, absent.get(entry.subject))));
+    for (const entry of entries) {
+      statements.push(...(await this.#follow(tenantId, entry, absent.get(entry.subject))));
+      if (LANDING_RESULTS.includes(entry.type)) statements.push(...(await summarizeJob(this.#options, tenantId, entry)));
+    }
     return statements;
   }
 
@@ -143,7 +153,7 @@ export class JournalWatch {
     const notice = { text: endingText(type as keyof typeof ENDINGS, end), subject, key: end.turnId };
     const failed =
       type === "turn.failed" || end.isEmpty ? await this.#userOfFailure(tenantId, subject.slice("sessions/".length), end) : undefined;
-    // A landing reports the result of its repair itself, but not a pause.
+    // A landing reports the results of its task, its repairs and their reviews itself, but not a pause.
     if ((failed ?? absent) !== undefined && end.pause === undefined && (await this.#isDuringLanding(tenantId, entry))) return [];
     if (failed === undefined) return absent === undefined ? [] : notify({ ...notice, ...absent, kind: "turnEnded" });
     if (failed.userId === absent?.userId) return notify({ ...notice, ...failed, kind: "turnEnded", secondKind: "turnFailed" });
@@ -165,7 +175,7 @@ export class JournalWatch {
     const held = JSON.parse(data) as JournalData["landing.held"];
     const landing = await this.#options.landings.read({ tenantId, landingId: held.landingId });
     const session = landing && (await readSession(this.#options.storage, tenantId, landing.sessionId));
-    if (session === null || landing?.reason === undefined) return [];
+    if (session === null || landing?.reason === undefined || landing.phase === "await_tasks") return [];
     // Chats would render the agent's words as markup.
     const text = `The landing ${landing.phase === "held" ? "is held" : "waits, and continues by itself"}. ${landing.message?.split(QUOTE_OPENING, 1)[0]}`;
     const recipients = await this.#recipientsOfHold(tenantId, session, held.approvedBy);
@@ -198,7 +208,11 @@ export class JournalWatch {
 
   async #isDuringLanding(tenantId: string, entry: StoredEntry): Promise<boolean> {
     const last = await this.#landingEntryBefore(tenantId, entry);
-    return last !== undefined && !["landing.held", "landing.landed", "landing.ready", "landing.stopped"].includes(last.type);
+    if (last !== undefined) return !LANDING_RESULTS.includes(last.type);
+    const session = await readSession(this.#options.storage, tenantId, entry.subject.slice("sessions/".length));
+    if (session === null || !isReviewer(session)) return false;
+    const review = await this.#options.reviews.read({ tenantId, reviewId: textAt(session.metadata, "review.reviewId") });
+    return review?.landingId !== undefined;
   }
 
   async #landingEntryBefore(

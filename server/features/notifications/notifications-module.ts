@@ -2,6 +2,7 @@ import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import { permittedHost, restrictedFetch } from "../../core/security/restricted-fetch.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import { LandingStore } from "../../repositories/landings/landing-store.ts";
+import { ReviewStore } from "../../repositories/reviews/review-store.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import type { PairedDevices } from "../pairing/paired-devices.ts";
 import type { Settings } from "../settings/settings-module.ts";
@@ -51,6 +52,7 @@ export function notificationsModule({ storage, platform, config, gateways, encry
   const feed = new InboxFeed(inbox, broadcaster);
   const watch = new JournalWatch({
     landings: new LandingStore({ storage, now }),
+    reviews: new ReviewStore({ storage, now }),
     storage,
     members,
     broadcaster,

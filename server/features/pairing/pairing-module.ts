@@ -21,7 +21,8 @@ export function pairingModule(context: ModuleContext, { parts }: { readonly part
   const isWorking = async () => {
     if ((await parts.directory.all()).some(({ state }) => state.active !== null)) return true;
     const landings = await new LandingStore(context).list(DEVELOPER, { open: true }, Number.MAX_SAFE_INTEGER, MAX_LANDINGS);
-    return landings.some(({ phase }) => phase !== "held" && phase !== "ready");
+    // A landing that waits for other tasks can wait for days. If one of those works, that one counts.
+    return landings.some(({ phase }) => phase !== "held" && phase !== "ready" && phase !== "await_tasks");
   };
   let allowSleep: (() => void) | undefined;
   const pairedDevices: PairedDevicesOperations<Call> = {

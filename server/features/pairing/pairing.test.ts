@@ -292,6 +292,10 @@ testWith("Linux")("with a paired device, the machine stays awake during a turn a
   await expect.poll(sleep).toBe("awake\n");
   await stop(changed);
   await expect.poll(sleep).toBe("allowed\n");
+  await land(changed, { after: [await work(repository.id, "echo other > b")] });
+  // The second check sees a program that the first one has started.
+  await sleep();
+  expect(await sleep()).toBe("allowed\n");
 });
 
 testWith("Linux")("a tunnel to the main port gets the advice to pair, and one that is allowed works with a warning", async () => {

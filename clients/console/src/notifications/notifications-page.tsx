@@ -19,7 +19,7 @@ const KIND_NAMES: Record<Kind, string> = {
   request: "An agent waits for my answer",
   approval: "An automation waits for my decision",
   landingHeld: "A landing of mine is held or waiting",
-  report: "An automation reports a result",
+  report: "An automation or a job of tasks reports its result",
   automationFailed: "An automation has failed",
   turnFailed: "A turn of mine has failed",
   turnEnded: "A turn has ended while I was away",
