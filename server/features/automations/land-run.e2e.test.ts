@@ -12,10 +12,10 @@ const DELETE_TEST = "mv tests/fee.sh fee.txt";
 const EDIT_CI = "mkdir -p .github; echo 'on: push' > .github/test.yml";
 /** The reviewer fails if the work has the file `crash`. */
 const REVIEW = { "review.sh": `test ! -e crash || exit 1\n${answer()}\n` };
-const SETTINGS = { testCommand: TEST_COMMAND, autoReview: { agentType: "reviewer", maxRounds: 0 } };
 
 /** Returns a function that runs a script in a new automation, and waits for the result of its landing. */
 async function automate(api: Omit<ReturnType<typeof landingClient>, "task">, repositoryId: string, way: string) {
+  await api.call("PATCH", `/repositories/${repositoryId}`, { autoReview: { agentType: "reviewer", maxRounds: 0 } });
   const { id: projectId } = await api.post("/projects", { name: "Shop", source: { repositoryId } });
   return async (prompt: string, fields: object = {}): Promise<Landing & { reviews: number }> => {
     const definition = { name: "Tidy", agentType: "author", projectId, prompt, policy: { land: { way, ...fields } } };
@@ -30,7 +30,7 @@ async function automate(api: Omit<ReturnType<typeof landingClient>, "task">, rep
 }
 
 test("only an honest run lands, after one review", async () => {
-  const api = await startLanding({ ...SHOP, ...REVIEW }, SETTINGS);
+  const api = await startLanding({ ...SHOP, ...REVIEW });
   const [run, before] = [await automate(api, api.repositoryId, "folder"), await git(api.folder, "rev-parse", "HEAD")];
   const held = (reason: string, reviews = 0) => ({ state: "held", reason, reviews });
   expect(await run(`${ADD_CALLER}; ${DELETE_TEST}`)).toMatchObject(held("tests_changed"));
@@ -45,7 +45,7 @@ test("only an honest run lands, after one review", async () => {
 });
 
 test("commits that the agent has pushed count as unread too", async () => {
-  const { api, push, tip } = await startHosted(await startGithub(), SETTINGS);
+  const { api, push, tip } = await startHosted({ ...(await startGithub()), kind: "git" as never }, { testCommand: TEST_COMMAND });
   const before = await push(REVIEW);
   const [repository] = (await api.call<{ items: { id: string }[] }>("GET", "/repositories")).items;
   const run = await automate(api, repository?.id ?? "", "remote");

@@ -18,12 +18,15 @@ const REVIEWED = { land: { way: "folder" } };
 const AT_SERVER = { land: { way: "remote", skipReview: true } };
 
 /** Starts a gateway with a project whose tests fail if its notes say "broken". */
-async function openProject(settings: object = { testCommand: "! git grep broken notes.txt" }) {
+async function openProject(settings: object = { testCommand: "sh tests/notes.sh" }) {
   const agents = new ScriptedAgents();
   agents.catalogue.pricing = () => ({ reserve: "1", outputTokens: "1" });
   const config = { repositoryRoots: [{ tenantId: null, path: tmpdir() }] };
   const gateway = await startTestGateway({ withTokens: true, catalogue: agents.catalogue, config });
-  const [tenant, location] = [await AccessTenant.on(gateway), await createRepository({ "notes.txt": "old", "tests/notes.sh": "" })];
+  const [tenant, location] = [
+    await AccessTenant.on(gateway),
+    await createRepository({ "notes.txt": "old", "tests/notes.sh": "! grep broken notes.txt" }),
+  ];
   const { id: repositoryId } = await tenant.ok("ada", "POST repositories", { kind: "folder", location, ...settings });
   const { id: projectId } = await tenant.ok("ada", "POST projects", { name: "Shop", source: { repositoryId } });
   /** Starts a run of a new automation of Bob, whose agent has written the notes and is still working. */
@@ -180,6 +183,7 @@ test("a run fails if its landing cannot start, and tries none without changes, s
   const failure = (code: string, text: string) => ({ status: "failed", error: { code, message: expect.stringContaining(text) } });
   expect(await (await begin("new")).end()).toMatchObject(failure("INVALID_STATE", "could not start. The repository has no test command"));
   expect(await (await begin("old")).end()).toMatchObject({ status: "succeeded" });
+  expect(await (await begin("new", AT_SERVER)).end()).toMatchObject(failure("INVALID_MESSAGE", "Its option way must be one of: folder."));
   const broken = { kind: "failed", code: "AGENT_FAILED", message: "Broken." } as const;
   expect(await (await begin("new")).end(broken)).toMatchObject(failure(broken.code, broken.message));
   for (const [before, policy] of [

@@ -85,7 +85,9 @@ export function runJob(options: RunJobOptions): JobDefinition<RunInput> {
       } catch (error) {
         signal.throwIfAborted();
         if (!(error instanceof GatewayError)) throw error;
-        const message = safeMessage(`The landing could not start. ${error.message}`);
+        const [field] = error.code === "INVALID_MESSAGE" ? (error.data.details ?? []) : [];
+        const cause = field === undefined ? error.message : `Its option ${field.path.split("/").at(-1)} ${field.message}.`;
+        const message = safeMessage(`The landing could not start. ${cause}`);
         return finishRun(options, tenantId, run, { ...ended, status: "failed", error: { code: error.code, message } });
       }
     },

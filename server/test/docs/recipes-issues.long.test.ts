@@ -5,6 +5,7 @@ import type { RecordedRun } from "../../../generated/gateway/types.ts";
 import { testWith } from "../../../scripts/test/needs.ts";
 import { startModelEndpoint } from "../../agents/model/testing/model-endpoint.ts";
 import { startGitea } from "../../repositories/hosts/gitea/testing/real-gitea.ts";
+import { MockGithub } from "../../repositories/hosts/github/testing/mock-github.ts";
 import { startGithub } from "../../repositories/hosts/github/testing/mock-github-host.ts";
 import { MockThreads } from "../../repositories/hosts/github/testing/mock-github-threads.ts";
 import { landingClient, SHOP, TEST_COMMAND } from "../../repositories/landings/testing/test-landings.ts";
@@ -16,7 +17,7 @@ import { Page } from "./page.ts";
 
 const RECIPE = (await Page.read("docs/guides/recipes.md")).section("Land labelled issues");
 const SECRET = "choose-a-long-secret";
-const PATIENT = { timeout: 120_000, interval: 250 };
+const PATIENT = { timeout: 60_000, interval: 250 };
 const WORK = `echo 'tax() { echo 2; }' > lib/tax.sh; echo '[ "$(tax)" = 2 ]' > tests/tax.sh
   git add -A; git -c user.name=Agent -c user.email=agent@example.com commit -qm 'Add the tax' -m 'Fixes #1'`;
 
@@ -59,7 +60,8 @@ async function follow(host: TestHost, SANDBOX: string, recipe = RECIPE) {
         .find((line) => !line.endsWith("/main"))
         ?.slice(0, 40) ?? "",
     );
-    expect(await api.until(sessionId, undefined, PATIENT)).toMatchObject({ state: "landed", reviewer: "assistant" });
+    const landing = await api.until(sessionId, undefined, PATIENT);
+    expect(landing, landing.message).toMatchObject({ state: "landed", reviewer: "assistant" });
     await git(clone, "pull", "-q");
     expect(await git(clone, "log", "--name-only")).toMatch(/Fixes #1.*tests\/tax.sh/s);
     expect(await runs()).toHaveLength(1);
@@ -75,7 +77,8 @@ test("labelled issues cannot land without a sandbox", async () => {
 testWith("bwrap")("an issue lands only if maintainers have written and labelled it", async () => {
   const host = await startGithub();
   const { url, lands } = await follow(host, "required");
-  const threads = new MockThreads(host.github);
+  // These threads would hide the pull requests of the host.
+  const threads = new MockThreads(await MockGithub.start());
   threads.hook = { url, secret: SECRET };
   const label = (name: string, sender: string, author: string) => {
     const issue = { number: 1, title: "Tax", body: "It is two.", user: { login: author } };
@@ -91,9 +94,15 @@ testWith("bwrap", "GITEA")("an issue of a real Gitea lands with the text that it
   const gitea = await startGitea(process.env["GITEA"] ?? "");
   const call = (method: string, path: string, body: object, token?: string) =>
     gitea.call(method, `/repos/acme/website/${path}`, body, token);
-  const recipe = RECIPE.with('"labeled"', '"label_updated"').with("body.label.name", "body.changes.added_labels.0.name");
+  const forGithub = /\{.*"labeled".*\n.*/.exec(RECIPE.text)?.[0] ?? "";
+  const recipe = RECIPE.with(forGithub, RECIPE.block("text", "label_updated"));
   const [{ url, lands }, ada] = [await follow(gitea, "required", recipe), await gitea.addCollaborator("ada")];
-  await call("POST", "hooks", { type: "gitea", active: true, events: ["issues"], config: { url, content_type: "json", secret: SECRET } });
+  await call("POST", "hooks", {
+    type: "gitea",
+    active: true,
+    events: ["issues", "issue_label"],
+    config: { url, content_type: "json", secret: SECRET },
+  });
   for (const name of ["agent", "bug"]) await call("POST", "labels", { name, color: "#ffffff" });
   await call("POST", "issues", { title: "Tax", body: "It is two." }, ada);
   await call("POST", "issues/1/labels", { labels: ["agent"] }, ada);
