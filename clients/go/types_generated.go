@@ -7320,7 +7320,7 @@ type NewLanding struct {
 	// Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Fails with `INVALID_MESSAGE`
 	// if the caller cannot read one, or if one waits for this session.
 	After []string `json:"after,omitzero"`
-	// Groups it with the other landings of a plan. Three tasks of one job work at a time.
+	// Groups it with the other landings of a plan. Three tasks of one job work at a time. By default that of a stopped landing before it.
 	Job *string `json:"job,omitzero"`
 	// One of `landingWays` of the session's ways to deliver; by default the first.
 	Way *LandingWay `json:"way,omitzero"`

@@ -246,7 +246,7 @@ model NewLanding {
   @maxItems(20)
   after?: SessionId[];
 
-  /** Groups it with the other landings of a plan. Three tasks of one job work at a time. */
+  /** Groups it with the other landings of a plan. Three tasks of one job work at a time. By default that of a stopped landing before it. */
   job?: LandingJob;
 
   ...LandingOptions;

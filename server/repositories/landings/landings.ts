@@ -84,7 +84,8 @@ export class Landings {
       const needsDraft = chosen.commitMessage === undefined;
       const commitMessage = chosen.commitMessage ?? ((name === DEFAULT_NAME && promptTitle(task ?? "")) || name);
       const reviewer = await this.#reviewerFor(call, request, isInAdvance);
-      const options = { ...chosen, commitMessage, ...omitUndefined({ reviewer }) };
+      const job = chosen.job ?? (latest?.phase === "stopped" ? latest.options.job : undefined);
+      const options = { ...chosen, commitMessage, ...omitUndefined({ reviewer, job }) };
       const terms = { id: randomUUID(), repositoryId: source?.repositoryId ?? "", way, base: open?.base ?? source?.ref ?? "", options };
       if (needsDraft && task === undefined) Object.assign(options, await new LandingWorkspace(this.#parts, session, terms).draft(call));
       const approval = await this.#approvalOf(call, terms, async (workspace, own) => {

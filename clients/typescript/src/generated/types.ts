@@ -6554,7 +6554,7 @@ export interface NewLanding {
    * if the caller cannot read one, or if one waits for this session.
    */
   after?: SessionId[];
-  /** Groups it with the other landings of a plan. Three tasks of one job work at a time. */
+  /** Groups it with the other landings of a plan. Three tasks of one job work at a time. By default that of a stopped landing before it. */
   job?: LandingJob;
   /** One of `landingWays` of the session's ways to deliver; by default the first. */
   way?: LandingWay;

@@ -86,7 +86,7 @@ test("the reviewer of a long task is told to read the rest in its copy", async (
 
 test("a stopped predecessor holds the next task until it is landing again, or that task is approved", async () => {
   const { task, ...api } = await startReviewedLanding();
-  const first = await task("true");
+  const first = await task("true", { job: "Files" });
   const [second, third] = [await task("echo 2 > two.txt", { after: [first] }), await task("echo 3 > three.txt", { after: [first] })];
   const last = await task("cat two.txt one.txt > all.txt", { after: [second] });
   expect(await api.call("GET", `/sessions/${last}`)).toMatchObject({ name: "cat two.txt one.txt > all.txt" });
@@ -102,7 +102,7 @@ test("a stopped predecessor holds the next task until it is landing again, or th
   expect(await api.until(third)).toMatchObject({ state: "landed" });
 
   expect(await api.call("POST", `/sessions/${first}/landings`, { after: [last] })).toMatchObject({ details: [{ path: "/body/after/0" }] });
-  await api.land(first);
+  expect(await api.land(first)).toMatchObject({ job: "Files" });
   expect(await api.until(last, ["landed"])).toMatchObject({ repairs: 0 });
   expect(await sh(api.folder, "cat all.txt")).toBe("2\n1");
 });

@@ -6237,7 +6237,7 @@ class SyncLandingsOperations:
           as new code that no person has read. It excludes `tree` and `confirmUnread`.
         - after: Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Fails with `INVALID_MESSAGE`
           if the caller cannot read one, or if one waits for this session.
-        - job: Groups it with the other landings of a plan. Three tasks of one job work at a time.
+        - job: Groups it with the other landings of a plan. Three tasks of one job work at a time. By default that of a stopped landing before it.
         - way: One of `landingWays` of the session's ways to deliver; by default the first.
         - max_rounds: Maximum number of the agent's turns, for conflicts, failures and comments together.
         - max_cost: Credits that its task, its repairs and their reviews may cost together. Fails with `INVALID_MESSAGE` if an agent has no price.

@@ -8609,7 +8609,7 @@ class NewLanding(TypedDict):
     if the caller cannot read one, or if one waits for this session.
     """
     job: NotRequired[LandingJob]
-    """Groups it with the other landings of a plan. Three tasks of one job work at a time."""
+    """Groups it with the other landings of a plan. Three tasks of one job work at a time. By default that of a stopped landing before it."""
     way: NotRequired[LandingWay]
     """One of `landingWays` of the session's ways to deliver; by default the first."""
     maxRounds: NotRequired[int]

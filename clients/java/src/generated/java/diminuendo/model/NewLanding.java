@@ -14,7 +14,7 @@ import java.util.List;
  * as new code that no person has read. It excludes {@code tree} and {@code confirmUnread}. Optional.
  * @param after Sessions whose work has to land first, also in other repositories. A merged pull request counts too. Fails with {@code INVALID_MESSAGE}
  * if the caller cannot read one, or if one waits for this session. Optional.
- * @param job Groups it with the other landings of a plan. Three tasks of one job work at a time. Optional.
+ * @param job Groups it with the other landings of a plan. Three tasks of one job work at a time. By default that of a stopped landing before it. Optional.
  * @param way One of {@code landingWays} of the session's ways to deliver; by default the first. See {@link LandingWay}. Optional.
  * @param maxRounds Maximum number of the agent's turns, for conflicts, failures and comments together. Default: {@code 3}. Optional.
  * @param maxCost Credits that its task, its repairs and their reviews may cost together. Fails with {@code INVALID_MESSAGE} if an agent has no price. Optional.
@@ -113,7 +113,7 @@ public record NewLanding(
      * if the caller cannot read one, or if one waits for this session. Optional.
      */
     public Builder after(List<String> value) { this.after = value; return this; }
-    /** Groups it with the other landings of a plan. Three tasks of one job work at a time. Optional. */
+    /** Groups it with the other landings of a plan. Three tasks of one job work at a time. By default that of a stopped landing before it. Optional. */
     public Builder job(String value) { this.job = value; return this; }
     /** One of {@code landingWays} of the session's ways to deliver; by default the first. See {@link LandingWay}. Optional. */
     public Builder way(String value) { this.way = value; return this; }
