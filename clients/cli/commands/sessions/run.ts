@@ -9,14 +9,12 @@ import { NEW_SESSION_OPTIONS, newSession } from "../../options/new-session.ts";
 import { type SourceValues, withCurrentSource } from "../../options/repository-options.ts";
 import { DETACH_OPTION } from "../../options/shared-options.ts";
 import { CONTINUE_OPTION, latestSession, sessionOptionOf, shortId } from "../../session-reference.ts";
-import { harmless, oneLine } from "../../style.ts";
+import { harmless } from "../../style.ts";
 import { isGiven, readLanding, TASK_OPTIONS } from "../landings/landing-options.ts";
 import { PROMPT_HELP, readPrompt, STDIN_OPTION } from "./piped-input.ts";
 
 /** Time without a connection after which the command gives up, in ms. */
 const RECONNECT_TIMEOUT_MS = 60_000;
-
-const NAME_LENGTH = 72;
 
 /** Options that do not apply with `--land`, with the reasons. */
 const WITHOUT_LAND = {
@@ -80,8 +78,7 @@ export const COMMANDS = [
       if (options.land) {
         if (file !== undefined) throw new UsageError("The piped input does not fit into the prompt, and a task has no attachments.");
         if (sessionId !== undefined && settings !== undefined) await rest.sessionSettings.update({ sessionId, body: settings });
-        // A session is otherwise named by its first turn, for which a task may wait long.
-        const target = sessionId ?? { name: oneLine(text.trim().replace(/\n.*/s, ""), NAME_LENGTH), ...(await describeSession()) };
+        const target = sessionId ?? (await describeSession());
         const { runTask } = await import("../landings/run-task.ts");
         return runTask({ rest, gateway }, target, { ...landing, task: text }, options.detach);
       }
