@@ -108,7 +108,9 @@ export type LandingEvent = Facts &
 export interface Obstacle {
   readonly message: string;
   readonly sessionId?: string;
-  /** Whether it needs a person. */
+  /** Whether that session needs a person before it can land. */
+  readonly isPaused?: true;
+  /** Whether a person has to decide about this landing. */
   readonly holds?: true;
 }
 

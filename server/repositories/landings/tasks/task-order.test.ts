@@ -23,28 +23,32 @@ test.each([
 });
 
 test.each([
-  [session({ phase: "merge" }, pull("merged")), "It waits for a.", undefined],
-  [session({ phase: "held" }), "It waits for a, which is held.", undefined],
-  [session(null), "It waits for a, which is not landing yet.", undefined],
-  [session({ phase: "ready" }, pull("open")), "It waits for a, whose pull request has to be merged.", undefined],
-  [session({ phase: "ready" }, pull("closed")), "It comes after a, whose pull request was closed.", true],
-  [session({ phase: "stopped", earlierPullRequest: 7 }, pull("merged")), "It comes after a, whose landing was stopped.", true],
-  [session(null, { archived: true }), "It comes after a, which was archived without landing.", true],
-  [session({ phase: "landed" }, { createdBy: "bob", visibility: "private" }), "It comes after a, which was deleted or made private.", true],
-  [undefined, "It comes after a, which was deleted or made private.", true],
-])("an obstacle is named: %#", (a, message, holds) => {
+  [session({ phase: "merge" }, pull("merged")), "It waits for a.", {}],
+  [session({ phase: "held" }), "It waits for a, which is held.", { isPaused: true }],
+  [session(null), "It waits for a, which is not landing yet.", { isPaused: true }],
+  [session({ phase: "ready" }, pull("open")), "It waits for a, whose pull request has to be merged.", { isPaused: true }],
+  [session({ phase: "ready" }, pull("closed")), "It comes after a, whose pull request was closed.", { holds: true }],
+  [session({ phase: "stopped", earlierPullRequest: 7 }, pull("merged")), "It comes after a, whose landing was stopped.", { holds: true }],
+  [session(null, { archived: true }), "It comes after a, which was archived without landing.", { holds: true }],
+  [
+    session({ phase: "landed" }, { createdBy: "bob", visibility: "private" }),
+    "It comes after a, which was deleted or made private.",
+    { holds: true },
+  ],
+  [undefined, "It comes after a, which was deleted or made private.", { holds: true }],
+])("an obstacle is named: %#", (a, message, effect) => {
   expect(check(a ? { a } : {})).toEqual({
     type: "tasks_checked",
     awaited: ["a"],
     needed: [],
-    obstacle: { sessionId: "a", message, holds },
+    obstacle: { sessionId: "a", message, ...effect },
   });
 });
 
 test("a task names the held one at the start of its chain, unless that is private", () => {
   const chain = { a: session({ phase: "work" }), b: session({ phase: "await_tasks", awaited: ["b", "c"] }) };
   const obstacle = (record: object) => check({ ...chain, c: session({ phase: "held" }, record) }, ["a", "b"])?.obstacle;
-  expect(obstacle({})).toEqual({ sessionId: "c", message: "It waits for a task that waits for c, which is held." });
+  expect(obstacle({})).toEqual({ sessionId: "c", isPaused: true, message: "It waits for a task that waits for c, which is held." });
   expect(obstacle({ createdBy: "bob", visibility: "private" })).toEqual({ sessionId: "a", message: "It waits for a and 1 more." });
 });
 
@@ -67,4 +71,5 @@ test("three tasks of a job work at a time, oldest first", () => {
 test("a job is at rest once only held tasks and their successors are left", () => {
   const restsWith = (phase: string) => isAtRest([task({ sessionId: "a", phase }), task({ sessionId: "b", awaited: ["a"] })]);
   expect(["held", "work", "landed"].map(restsWith)).toEqual([true, false, false]);
+  expect([true, false].map((isPaused) => isAtRest([task({ awaited: ["outside"], waitsFor: "outside", isPaused })]))).toEqual([true, false]);
 });

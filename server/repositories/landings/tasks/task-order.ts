@@ -36,12 +36,13 @@ export function checkTasks(open: readonly StoredLanding[], all: Predecessors): [
   });
 }
 
-/** Whether none of the landings of a job can continue without a person, or without a session outside of the job. */
+/** Whether none of the landings of a job can continue without a person. */
 export function isAtRest(job: readonly StoredLanding[]): boolean {
   const hasLanded = (id: string) => job.some(({ sessionId, phase }) => sessionId === id && phase === "landed");
   const isInJob = (id: string) => job.some(({ sessionId }) => sessionId === id);
-  const isBlocked = ({ phase, awaited = [] }: StoredLanding) =>
-    phase === "await_tasks" && awaited.some((id) => isInJob(id) && !hasLanded(id));
+  // The last check may be older than a change within the job.
+  const isBlocked = ({ phase, awaited = [], isPaused, waitsFor = "" }: StoredLanding) =>
+    phase === "await_tasks" && ((isPaused && !isInJob(waitsFor)) || awaited.some((id) => isInJob(id) && !hasLanded(id)));
   return job.every((landing) => hasEnded(landing.phase) || landing.phase === "held" || isBlocked(landing));
 }
 
@@ -84,7 +85,7 @@ function obstacleAmong(awaited: readonly string[], find: (id: string) => Predece
     const found = find(sessionId);
     const need = found && landedCommit(found) === undefined ? needForPerson(found) : undefined;
     const through = awaited.includes(sessionId) ? "" : "a task that waits for ";
-    if (need !== undefined) return { sessionId, message: `It waits for ${through}${shortId(sessionId)}, ${need}.` };
+    if (need !== undefined) return { sessionId, isPaused: true, message: `It waits for ${through}${shortId(sessionId)}, ${need}.` };
     for (const earlier of found?.landing?.awaited ?? []) chain.add(earlier);
   }
   return { sessionId: first, message: `It waits for ${shortId(first)}${others.length === 0 ? "" : ` and ${others.length} more`}.` };

@@ -14,7 +14,7 @@ export function followTasks(landing: StoredLanding, { awaited, needed, obstacle 
     landing.waitsFor = obstacle.sessionId;
   } else if (obstacle !== undefined) {
     if (landing.phase === "held") enter(landing, "await_tasks");
-    Object.assign(landing, { message: safeMessage(obstacle.message), waitsFor: obstacle.sessionId });
+    Object.assign(landing, { message: safeMessage(obstacle.message), waitsFor: obstacle.sessionId, isPaused: obstacle.isPaused });
   } else if (landing.isTaskDue) beginWork(landing);
   else restart(landing);
 }
