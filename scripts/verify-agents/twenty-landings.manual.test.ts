@@ -1,10 +1,9 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { expect, onTestFailed, onTestFinished } from "vitest";
 import type { Landing, LandingWay, NewRepository } from "../../clients/typescript/src/index.ts";
-import { startGitea } from "../../server/repositories/hosts/gitea/testing/real-gitea.ts";
 import { git } from "../../server/test/fixtures/git-repository.ts";
 import { temporaryFolder } from "../../server/test/fixtures/temporary-folder.ts";
 import type { Step } from "./model/scripted-model.ts";
@@ -12,6 +11,7 @@ import { Rig, SUBSCRIBED_CLAUDE } from "./rig/rig.ts";
 import { completionOf } from "./rig/scripted-session.ts";
 import { testIsolated } from "./rig/test-isolated.ts";
 import { cloneForTests, startCi, testCommit } from "./testing/commit-tests.ts";
+import { copyCheckout, FIRST_COMMIT, hostAtGitea, LINK_MODULES, MODULES, print } from "./testing/type-is.ts";
 import { type Task, typeIsTasks } from "./testing/type-is-tasks.ts";
 
 /*
@@ -21,27 +21,12 @@ import { type Task, typeIsTasks } from "./testing/type-is-tasks.ts";
  * Gitea, a stand-in for CI reports some seconds late, and no pull request may be merged before that.
  */
 
-const CHECKOUT = resolve(process.env["TYPE_IS"] ?? "");
-const MODULES = join(CHECKOUT, "node_modules");
-/** Release 2.1.0 of jshttp/type-is. */
-const FIRST_COMMIT = "62a423ff2144dcc0c047111be1c860a3027bf148";
-/** The run has no network, so it uses the packages of the checkout. */
-const SETUP_COMMAND = `mkdir -p node_modules && ln -sf '${MODULES}'/* '${MODULES}/.bin' node_modules`;
 const LIMIT_SECONDS = 30;
 const POLL_MS = 500;
 /** Time for each of the model's responses during a repair. It is long enough to place a restart in it. */
 const REPAIR_STEP_MS = 3000;
 /** Time without any progress after which the run fails. */
 const STALL_MS = 300_000;
-
-const print = (line: string) => process.stdout.write(`${new Date().toISOString().slice(11, 19)} ${line}\n`);
-
-async function copyCheckout(): Promise<string> {
-  const folder = await temporaryFolder();
-  await git(folder, "init", "-q", "-b", "main");
-  await git(folder, "pull", "-q", CHECKOUT, FIRST_COMMIT);
-  return folder;
-}
 
 /** Starts the gateway, and the server of the flaky test, whose first response is wrong. */
 async function start(): Promise<{ rig: Rig; tasks: Task[] }> {
@@ -122,7 +107,7 @@ async function followLandings(rig: Rig, count: number): Promise<Landing[]> {
 
 /** Approves all tasks, and checks the result of each. Returns the landings that have reached the base. */
 async function landTasks(rig: Rig, tasks: readonly Task[], repository: NewRepository, way: LandingWay): Promise<Landing[]> {
-  const created = await rig.rest.repositories.create({ body: { ...repository, setupCommand: SETUP_COMMAND, testCommand: "npm test" } });
+  const created = await rig.rest.repositories.create({ body: { ...repository, setupCommand: LINK_MODULES, testCommand: "npm test" } });
   const sessions = await runTasks(rig, tasks, created.body.id);
   const accounts = Object.values(rig.model.subscriptions);
   for (const account of accounts) account.reachLimit(LIMIT_SECONDS, 1);
@@ -176,12 +161,7 @@ async function landIntoFolder(): Promise<void> {
 }
 
 async function landThroughGitea(): Promise<void> {
-  const gitea = await startGitea(process.env["GITEA"] ?? "");
-  // The project's workflows would wait for a runner forever.
-  await gitea.call("PATCH", "/repos/acme/website", { has_actions: false });
-  await git(await copyCheckout(), "push", "-q", "--force", gitea.pushUrl, "main");
-  // The branch rejects pushes. It requires no check, so that only the gateway waits for CI.
-  await gitea.call("POST", "/repos/acme/website/branch_protections", { rule_name: "main" });
+  const gitea = await hostAtGitea();
   const { rig, tasks } = await start();
   await rig.rest.credentials.write({ name: "host", body: { value: await gitea.addCollaborator("agent") } });
   const passedAt = startCi(gitea, await cloneForTests(gitea.pushUrl, MODULES));
