@@ -137,12 +137,12 @@ async function landTasks(rig: Rig, tasks: readonly Task[], repository: NewReposi
 
 /** Expects one first-parent commit for each landing, at which all tests pass and none is lost. */
 async function expectPassingHistory(source: string, landed: readonly Landing[]): Promise<void> {
-  const clone = await cloneForTests(source, MODULES);
+  const clone = await cloneForTests(source);
   const commits = (await git(clone, "rev-list", "--first-parent", "--reverse", `${FIRST_COMMIT}..main`)).split("\n");
   expect.soft(commits.toSorted()).toEqual(landed.map(({ commit }) => commit).toSorted());
   let count = 0;
   for (const commit of [FIRST_COMMIT, ...commits]) {
-    const { hasPassed, output } = await testCommit(clone, commit);
+    const { hasPassed, output } = await testCommit(clone, commit, LINK_MODULES);
     expect(hasPassed, output).toBe(true);
     const passing = Number(/(\d+) passing/.exec(output)?.[1]);
     // Each test file of a task has one test.
@@ -164,7 +164,7 @@ async function landThroughGitea(): Promise<void> {
   const gitea = await hostAtGitea();
   const { rig, tasks } = await start();
   await rig.rest.credentials.write({ name: "host", body: { value: await gitea.addCollaborator("agent") } });
-  const passedAt = startCi(gitea, await cloneForTests(gitea.pushUrl, MODULES));
+  const passedAt = startCi(gitea, await cloneForTests(gitea.pushUrl), LINK_MODULES);
   const landed = await landTasks(rig, tasks, { kind: "gitea", location: gitea.location, credential: "host" }, "pull_request");
   await expectPassingHistory(gitea.pushUrl, landed);
   for (const { subject, commit, pullRequestUrl, message } of landed) {

@@ -1,7 +1,5 @@
 /* Tests commits without the gateway. */
 import { execFile } from "node:child_process";
-import { symlink } from "node:fs/promises";
-import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { onTestFinished } from "vitest";
 import type { RealGitea } from "../../../server/repositories/hosts/gitea/testing/real-gitea.ts";
@@ -10,18 +8,19 @@ import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.
 
 const CI_DELAY_MS = 3000;
 
-/** Returns the folder of a new clone. @param modules path of the `node_modules` that it uses */
-export async function cloneForTests(source: string, modules: string): Promise<string> {
+/** Returns the folder of a new clone. */
+export async function cloneForTests(source: string): Promise<string> {
   const clone = await temporaryFolder();
   await git(clone, "clone", "-q", source, ".");
-  await symlink(modules, join(clone, "node_modules"));
   return clone;
 }
 
-export async function testCommit(clone: string, commit: string): Promise<{ hasPassed: boolean; output: string }> {
+export async function testCommit(clone: string, commit: string, setupCommand: string): Promise<{ hasPassed: boolean; output: string }> {
   await git(clone, "checkout", "-q", "--detach", commit);
   return new Promise((resolve) => {
-    execFile("npm", ["test"], { cwd: clone }, (error, output, errors) => resolve({ hasPassed: error === null, output: output + errors }));
+    execFile("sh", ["-c", `${setupCommand} && npm test`], { cwd: clone }, (error, output, errors) =>
+      resolve({ hasPassed: error === null, output: output + errors }),
+    );
   });
 }
 
@@ -30,7 +29,7 @@ export async function testCommit(clone: string, commit: string): Promise<{ hasPa
  *
  * @returns the time at which each commit has passed, in Unix milliseconds
  */
-export function startCi(gitea: RealGitea, clone: string): ReadonlyMap<string, number> {
+export function startCi(gitea: RealGitea, clone: string, setupCommand: string): ReadonlyMap<string, number> {
   const [seen, passedAt] = [new Set<string>(), new Map<string, number>()];
   const report = (commit: string, state: string) =>
     gitea.call("POST", `/repos/acme/website/statuses/${commit}`, { context: "test", state });
@@ -43,7 +42,7 @@ export function startCi(gitea: RealGitea, clone: string): ReadonlyMap<string, nu
       for (const commit of heads.split("\n").filter((head) => head !== "" && !seen.has(head))) {
         seen.add(commit);
         await report(commit, "pending");
-        const [{ hasPassed }] = await Promise.all([testCommit(clone, commit), setTimeout(CI_DELAY_MS)]);
+        const [{ hasPassed }] = await Promise.all([testCommit(clone, commit, setupCommand), setTimeout(CI_DELAY_MS)]);
         if (hasPassed) passedAt.set(commit, Date.now());
         await report(commit, hasPassed ? "success" : "failure");
       }
