@@ -16,6 +16,7 @@ test.each<[Partial<Landing>, string]>([
   [{ steps: steps("passed"), newTests: { failWithoutChange: true, failures: 3 } }, "3 new tests fail without it."],
   [{ newTests: { failWithoutChange: false }, isUnread: true }, "Its new tests also pass without it. Nobody has read it."],
   [{ findings: [{ effect: "fixed" }, { effect: "listed" }] as never }, "1 finding fixed. 1 finding is unchecked."],
+  [{ state: "held", isUnread: true, message: "In the way: a.txt" }, "Nobody has read it. In the way: a.txt"],
   [{ state: "working", isUnread: true, isTaskDue: true }, ""],
 ])("the detail of %j is %j", (fields, expected) => {
   expect(landingDetail(landing(fields))).toBe(expected);

@@ -22,18 +22,20 @@ export function landingDetail(landing: Landing): string {
   const { state, message, repairs, steps, findings = [], isUnread, isTaskDue } = landing;
   const last = (wanted: string) => steps.findLast(({ kind }) => kind === wanted)?.text;
   const count = counted(repairs, "repair");
-  // A message can end with a command or with the agent's words, so the count comes first.
+  // A message can end with a command or with the agent's words, so the count and the lack of a reader come first.
   const repaired = message === undefined ? `${count}: ${last("repair") ?? ""}` : `After ${count}: ${message}`;
   const detail = [repairs > 0 && state !== "repairing" ? repaired : message, last("flaky")].filter(Boolean).join(" ");
   const isDone = state === "landed" || state === "ready";
   const having = (wanted: LandingFinding["effect"]) => findings.filter(({ effect }) => effect === wanted).length;
   const [unchecked, fixed] = [having("listed"), having("fixed")];
   const checks = [isDone && newTestsText(landing), isDone && fixed > 0 && `${counted(fixed, "finding")} fixed.`].filter(Boolean).join(" ");
+  const unread = isUnread && !isTaskDue && state !== "stopped" && "Nobody has read it.";
   return [
+    !isDone && unread,
     detail || (isDone && checks === "" && last("passed")),
     checks,
     unchecked > 0 && `${counted(unchecked, "finding is", "findings are")} unchecked.`,
-    isUnread && !isTaskDue && state !== "stopped" && "Nobody has read it.",
+    isDone && unread,
   ]
     .filter(Boolean)
     .join(" ")

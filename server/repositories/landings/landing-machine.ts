@@ -385,10 +385,9 @@ function chooseReviewer(landing: StoredLanding, { reviewer, requester }: Landing
 }
 
 function beginReview(landing: StoredLanding): void {
-  if (landing.options.skipReview) enter(landing, "review", "The gateway checks that the existing tests pass as they were.");
-  else if (costOf(landing.usage) >= costLimit(landing))
+  if (!landing.options.skipReview && costOf(landing.usage) >= costLimit(landing))
     hold(landing, "limit", "The cost limit is reached, so nobody has read the new code.");
-  else enter(landing, "review", "A reviewer reads the new code.");
+  else enter(landing, "review", "The gateway checks that the existing tests pass as they were.");
 }
 
 /** A pass does not count while the test of a finding has not run. */

@@ -42,7 +42,7 @@ test.for<[string, string, string | null, { work?: string; base?: string; command
   ["runs only another test", "sed -i 4s/it/it.only/ test/fee.js", 'tests_changed: The repair has skipped "is five".'],
   ["moves tests away", "mv test/fee.js old.js", "tests_changed: The repair has deleted"],
   ["deletes settings", "rm pyproject.toml", "tests_changed: The repair has deleted pyproject.toml."],
-  ["edits an inline test", "sed -i s/5/4/ lib.rs", "cannot run: lib.rs"],
+  ["edits an inline test", "sed -i s/5/4/ lib.rs", "has changed existing tests inside lib.rs."],
   ["loosens an assertion, with only checks", LOOSEN, "cannot run: test/fee.js", CHECKS_ONLY],
   ["loosens an assertion for a failed check", LOOSEN, "cannot run: test/fee.js", { failedChecks: ["ci"] }],
   ["adds a plugin, with only checks", "echo pass > conftest.py", "cannot run: conftest.py", CHECKS_ONLY],

@@ -119,9 +119,10 @@ export async function checkTestFiles(step: Step, unread: Unread): Promise<boolea
   holdFor("tests_changed", "deleted", named("removedTests"));
   holdFor("tests_changed", "deleted", deleted);
   holdFor("tests_changed", "skipped", named("skippedTests"));
+  holdFor("tests_changed", "changed existing tests inside", rewritten(inline));
   // A check can run other tests than the test command does.
   const canRun = approval.tests.command !== null && landing.failedChecks.length === 0;
-  const unproven = [...rewritten(inline), ...(canRun ? [] : [...rewritten(ofTests), ...withRole("settings")])];
+  const unproven = canRun ? [] : [...rewritten(ofTests), ...withRole("settings")];
   holdFor("tests_changed", "changed tests or settings whose approved version the gateway cannot run:", unproven);
   return paths.some(isRestored);
 }

@@ -40,7 +40,7 @@ export async function expectPredecessors(
   const [found, open] = await Promise.all([readPredecessors(parts, tenantId, after), parts.store.beforeQueue(tenantId)]);
   for (const [index, id] of after.entries()) {
     const record = found.get(id)?.record;
-    const reject = (problem: string) => invalidField(`/after/${index}`, problem);
+    const reject = (problem: string) => invalidField(`/after/${index}`, problem, `The landing cannot wait for ${shortId(id)}.`);
     if (record === undefined || !maySee(userId, record)) throw reject("must be a session that you can read");
     if (record.source === null) throw reject(`must be a session that can land, but ${shortId(id)} has no repository`);
     const chain = new Set([id]);

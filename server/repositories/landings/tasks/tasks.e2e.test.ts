@@ -101,7 +101,10 @@ test("a stopped predecessor holds the next task until it is landing again, or th
   await api.approve(third);
   expect(await api.until(third)).toMatchObject({ state: "landed" });
 
-  expect(await api.call("POST", `/sessions/${first}/landings`, { after: [last] })).toMatchObject({ details: [{ path: "/body/after/0" }] });
+  expect(await api.call("POST", `/sessions/${first}/landings`, { after: [last] })).toMatchObject({
+    detail: `The landing cannot wait for ${last.slice(0, 8)}.`,
+    details: [{ path: "/body/after/0" }],
+  });
   expect(await api.land(first)).toMatchObject({ job: "Files" });
   expect(await api.until(last, ["landed"])).toMatchObject({ repairs: 0 });
   expect(await sh(api.folder, "cat all.txt")).toBe("2\n1");
