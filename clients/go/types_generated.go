@@ -7410,9 +7410,9 @@ type Landing struct {
 	Task *string `json:"task,omitzero"`
 	// Name that groups the landings of one plan: one line, without spaces at its ends.
 	Job *string `json:"job,omitzero"`
-	// Sessions whose work has to land first.
+	// Sessions whose work has to land first. It omits one that not all readers of this session may read.
 	After []string `json:"after,omitzero"`
-	// Present with the reason `other_tasks`: the session that `message` names as the cause. It can be a predecessor of one in `after`.
+	// The earlier session that `message` names as the cause of a wait or a hold. It can be a predecessor of one in `after`.
 	WaitsFor *string `json:"waitsFor,omitzero"`
 	// Tests and their settings that the work may change.
 	ChangesTests []string `json:"changesTests,omitzero"`

@@ -43,6 +43,7 @@ export type LandingEvent = Facts &
         /** The sessions that have not landed yet, and those of the same repository that have landed since the last check. */
         readonly awaited: readonly string[];
         readonly needed: readonly LandedWork[];
+        readonly concealed: readonly string[];
         /** Absent if the landing may continue. */
         readonly obstacle?: Obstacle | undefined;
       }

@@ -29,6 +29,7 @@ const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
   rejected: ["held"],
   retried: ["wait"],
   tasks_checked: ["await_tasks", "held"],
+  held: [...WORKING, "await_tasks"],
   base_lacks: ["work", "prepare"],
   worked: ["work"],
   admitted: ["queue"],
@@ -67,7 +68,7 @@ const MAX_MOVES = 3;
 const MAX_REJECTIONS = 5;
 
 type NewLanding = Pick<StoredLanding, "id" | "sessionId" | "repositoryId" | "way" | "base" | "options" | "approval"> &
-  Pick<StoredLanding, "automationId" | "needsDraft" | "earlierPullRequest">;
+  Pick<StoredLanding, "automationId" | "concealed" | "needsDraft" | "earlierPullRequest">;
 
 export function beginLanding(fields: NewLanding, now: number): StoredLanding {
   const { approval } = fields;

@@ -32,7 +32,7 @@ import {
   statusOf,
   type Work,
 } from "./stored-landing.ts";
-import { expectPredecessors } from "./tasks/release-job.ts";
+import { admitPredecessors } from "./tasks/release-job.ts";
 
 type Terms = Pick<StoredLanding, "id" | "repositoryId" | "way" | "base" | "options">;
 
@@ -69,7 +69,7 @@ export class Landings {
     const isInAdvance = task !== undefined || automationId !== undefined;
     return this.#approving(session, async () => {
       checkTaskOptions(request, isInAdvance);
-      if (after !== undefined) await expectPredecessors(this.#parts, call, after);
+      const concealed = after && (await admitPredecessors(this.#parts, call, after));
       if (task !== undefined) await this.#parts.sessions.forker.whenCloned(call);
       session.assertChangeable();
       const ofGit = await gitProblem();
@@ -94,7 +94,11 @@ export class Landings {
         return workspace.commitApproved(own, tree, undefined);
       });
       const earlierPullRequest = pullRequest?.state === "merged" ? pullRequest.number : undefined;
-      const facts = { sessionId, needsDraft: needsDraft && task !== undefined, ...omitUndefined({ automationId, earlierPullRequest }) };
+      const facts = {
+        sessionId,
+        needsDraft: needsDraft && task !== undefined,
+        ...omitUndefined({ automationId, concealed, earlierPullRequest }),
+      };
       const landing = beginLanding({ ...terms, ...facts, approval }, now());
       await store.insert(membership.tenantId, landing, { actor, ...(also && { also }) });
       if (task !== undefined) await this.#parts.sessions.sessions.nameAfter(task, session, membership.tenantId);

@@ -25,6 +25,7 @@ import type { TestSettings } from "../test-runs/test-settings.ts";
 const SHORT_SUBJECT = 50;
 /** Precedes the agent's words at the end of the message of a hold. */
 export const QUOTE_OPENING = " The agent wrote: ";
+export const LOST_ACCESS = "The member or API key of the approval has lost access to the session. Approve it again to continue.";
 const FOR_PULL_REQUESTS = ["stopBeforeMerge", "allowNoChecks", "bots", "title", "body"] as const;
 
 /** The state that clients see in each phase. */
@@ -186,6 +187,8 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   needed?: readonly LandedWork[] | undefined;
   /** The session for which it waits or is held. */
   waitsFor?: string | undefined;
+  /** The earlier sessions that it must not name, because not all readers of its own session may read them. */
+  concealed?: readonly string[];
   /** Number of a pull request of the session that was merged before the landing began. */
   earlierPullRequest?: number;
   newTests?: Landing["newTests"];
@@ -328,14 +331,16 @@ export function statusOf({ id, phase, reason, message, round, options, isBatched
 export function presentLanding(landing: StoredLanding, queue?: LandingQueue): Landing {
   const { sessionId, repositoryId, way, base, approval, commit, pullRequestUrl, repairs, usage, phase, candidate } = landing;
   const unread = phase === "repair" || hasEnded(phase) ? undefined : candidate?.unread;
-  const { task, job, after, changesTests, skipReview } = landing.options;
+  const { task, job, changesTests, skipReview } = landing.options;
+  const isNamed = (id: string) => !landing.concealed?.includes(id);
+  const [after, waitsFor] = [landing.options.after?.filter(isNamed), isNamed(landing.waitsFor ?? "") ? landing.waitsFor : undefined];
   const repairedFrom = phase === "landed" && !approval.isInAdvance ? candidate?.approvedTree : undefined;
   return {
     ...statusOf(landing),
     ...{ sessionId, repositoryId, subject: commitSubject(landing.options.commitMessage), way, base, repairs },
     ...omitUndefined({ reviewer: landing.options.reviewer, commit, pullRequestUrl, usage, discardId: landing.discardId, queue }),
     ...(phase === "wait" && landing.delay && { retryAt: isoTime(landing.delay.until) }),
-    ...omitUndefined({ task, job, after, changesTests, waitsFor: landing.waitsFor, newTests: landing.newTests }),
+    ...omitUndefined({ task, job, after, changesTests, waitsFor, newTests: landing.newTests }),
     ...(landing.isTaskDue && { isTaskDue: true }),
     ...(approval.isInAdvance && { isApprovedInAdvance: true }),
     ...(skipReview && { isUnread: true }),

@@ -5334,9 +5334,9 @@ export interface Landing {
   /** Prompt of its task. Lists of landings omit it. */
   task?: LandingTask;
   job?: LandingJob;
-  /** Sessions whose work has to land first. */
+  /** Sessions whose work has to land first. It omits one that not all readers of this session may read. */
   after?: SessionId[];
-  /** Present with the reason `other_tasks`: the session that `message` names as the cause. It can be a predecessor of one in `after`. */
+  /** The earlier session that `message` names as the cause of a wait or a hold. It can be a predecessor of one in `after`. */
   waitsFor?: SessionId;
   /** Tests and their settings that the work may change. */
   changesTests?: ChangeableTests[];

@@ -7,7 +7,7 @@ import { copyObjects } from "../../../sessions/git/copy-objects.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { isAncestor, resolveRevisions } from "../../../sessions/git/store-queries.ts";
 import type { Tip } from "../../branch/branch-tips.ts";
-import { shortId } from "../tasks/task-order.ts";
+import { nameOf } from "../tasks/task-order.ts";
 import { LackingWork, type Step } from "./step.ts";
 
 /** @throws LackingWork unless the base has the work of the sessions that have landed before this one */
@@ -16,7 +16,10 @@ export async function expectEarlierWork(step: Step, base: Tip): Promise<void> {
     const [known] = await resolveRevisions((await step.workspace.store()).git, [commit]);
     const isStored = known !== null || (await copyWork(step, sessionId, commit, base.commit));
     if (!isStored || !(await hasReached(step, commit, base)))
-      throw new LackingWork(sessionId, `${shortId(sessionId)} has landed, but ${base.name} lacks its commit ${commit.slice(0, 10)}.`);
+      throw new LackingWork(
+        sessionId,
+        `The work of ${nameOf(sessionId, step.landing.concealed)} has landed, but ${base.name} lacks its commit ${commit.slice(0, 10)}.`,
+      );
   }
 }
 

@@ -10,7 +10,7 @@ import { deleteBranch } from "../../pull-requests/pull-request-actions.ts";
 import type { LandingEvent } from "../landing-events.ts";
 import type { LandingParts, StepRequest } from "../landing-parts.ts";
 import { LandingWorkspace } from "../landing-workspace.ts";
-import type { Phase } from "../stored-landing.ts";
+import { LOST_ACCESS, type Phase } from "../stored-landing.ts";
 import { offerOf } from "./batch.ts";
 import { afterReviews, awaitReview } from "./findings.ts";
 import { fix } from "./fix.ts";
@@ -55,7 +55,7 @@ export async function runPhase(
     const call: Step["call"] = async (overrides) => {
       const allowed = await memberCall(parts, session, { ...landing.approval.requester, ...overrides }, landing.id).catch(nullIfDenied);
       if (allowed !== null) return allowed;
-      throw new Hold("blocked", "The member or API key of the approval has lost access to the session. Approve it again to continue.");
+      throw new Hold("blocked", LOST_ACCESS);
     };
     const workspace = new LandingWorkspace(parts, session, landing);
     const step = { parts, key, landing, session, workspace, call, signal };

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { stub } from "../../../core/request/testing/access-checks.ts";
-import type { StoredLanding } from "../stored-landing.ts";
+import { presentLanding, type StoredLanding } from "../stored-landing.ts";
 import { checkTasks, isAtRest, type Predecessor } from "./task-order.ts";
 
 const task = (fields: object = {}): StoredLanding =>
@@ -19,7 +19,12 @@ test.each([
   ["a merged pull request", session({ phase: "ready" }, pull("merged")), ["pushed"]],
   ["a landing in another repository", session({ phase: "landed" }, { source: { repositoryId: "library" } }), []],
 ])("%s releases a task, whose base then needs its commit", (_name, a, commits) => {
-  expect(check({ a })).toEqual({ type: "tasks_checked", awaited: [], needed: commits.map((commit) => ({ sessionId: "a", commit })) });
+  expect(check({ a })).toEqual({
+    type: "tasks_checked",
+    awaited: [],
+    concealed: [],
+    needed: commits.map((commit) => ({ sessionId: "a", commit })),
+  });
 });
 
 test.each([
@@ -41,6 +46,7 @@ test.each([
     type: "tasks_checked",
     awaited: ["a"],
     needed: [],
+    concealed: [],
     obstacle: { sessionId: "a", message, ...effect },
   });
 });
@@ -50,6 +56,25 @@ test("a task names the held one at the start of its chain, unless that is privat
   const obstacle = (record: object) => check({ ...chain, c: session({ phase: "held" }, record) }, ["a", "b"])?.obstacle;
   expect(obstacle({})).toEqual({ sessionId: "c", isPaused: true, message: "It waits for a task that waits for c, which is held." });
   expect(obstacle({ createdBy: "bob", visibility: "private" })).toEqual({ sessionId: "a", message: "It waits for a and 1 more." });
+});
+
+test("a task that others can read does not name a private session", () => {
+  const secret = session({ phase: "held" }, { visibility: "private" });
+  const checkWith = (own: object) =>
+    checkTasks([task({ sessionId: "own", awaited: ["a"] })], new Map(Object.entries({ a: secret, own: session(null, own) })))[0]?.[1];
+  const concealed = { concealed: ["a"], obstacle: { message: "It waits for a private session, which is held." } };
+  expect([{}, { visibility: "private", members: ["bob"] }].map(checkWith)).toMatchObject([concealed, concealed]);
+  expect(checkWith({ visibility: "private" })).toMatchObject({ concealed: [], obstacle: { message: "It waits for a, which is held." } });
+  const stored = task({
+    ...concealed,
+    waitsFor: "a",
+    options: { after: ["a", "b"], commitMessage: "" },
+    steps: [],
+    createdAt: 0,
+    updatedAt: 0,
+  });
+  const { after, waitsFor } = presentLanding(stored);
+  expect([after, waitsFor]).toEqual([["b"], undefined]);
 });
 
 test("three tasks of a job work at a time, oldest first", () => {

@@ -1,5 +1,5 @@
 /* Decides which landings still wait for other tasks. Pure. */
-import { maySee } from "../../../core/request/session-access.ts";
+import { maySee, readersOf, type SessionAccess } from "../../../core/request/session-access.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
 import type { LandingEvent, Obstacle } from "../landing-events.ts";
 import { hasEnded, type StoredLanding } from "../stored-landing.ts";
@@ -10,7 +10,7 @@ export interface Predecessor {
   readonly landing: StoredLanding | null;
 }
 
-/** By the ID of the session. A deleted one is missing. */
+/** The waiting sessions and those before them, by their IDs. A deleted one is missing. */
 export type Predecessors = ReadonlyMap<string, Predecessor>;
 
 type Check = LandingEvent & { type: "tasks_checked" };
@@ -50,6 +50,15 @@ export function shortId(sessionId: string): string {
   return sessionId.slice(0, 8);
 }
 
+/** Whether all readers of a session may read an earlier one. */
+export function mayName(own: SessionAccess, earlier: SessionAccess): boolean {
+  return (readersOf(own) ?? [undefined]).every((userId) => maySee(userId, earlier));
+}
+
+export function nameOf(sessionId: string, concealed: readonly string[] = []): string {
+  return concealed.includes(sessionId) ? "a private session" : shortId(sessionId);
+}
+
 function checkPredecessors(landing: StoredLanding, all: Predecessors): Check {
   const find = (id: string) => {
     const found = all.get(id);
@@ -62,7 +71,13 @@ function checkPredecessors(landing: StoredLanding, all: Predecessors): Check {
     if (commit === undefined) awaited.push(sessionId);
     else if (found?.record.source?.repositoryId === landing.repositoryId) needed.push({ sessionId, commit });
   }
-  return { type: "tasks_checked", awaited, needed, obstacle: obstacleAmong(awaited, find) };
+  const isConcealed = (id: string) => {
+    const [own, earlier] = [all.get(landing.sessionId), all.get(id)];
+    return own !== undefined && earlier !== undefined && !mayName(own.record, earlier.record);
+  };
+  const concealed = [...new Set([...(landing.concealed ?? []), ...(landing.awaited ?? []).filter(isConcealed)])];
+  const findInChain = (id: string) => (awaited.includes(id) || !isConcealed(id) ? find(id) : undefined);
+  return { type: "tasks_checked", awaited, needed, concealed, obstacle: obstacleAmong(awaited, concealed, findInChain) };
 }
 
 /** Only a confirmed merge counts. */
@@ -72,12 +87,16 @@ function landedCommit({ record: { pullRequest }, landing }: Predecessor): string
   return pullRequest?.state === "merged" && pullRequest.number !== landing?.earlierPullRequest ? pullRequest.commit : undefined;
 }
 
-function obstacleAmong(awaited: readonly string[], find: (id: string) => Predecessor | undefined): Obstacle | undefined {
+function obstacleAmong(
+  awaited: readonly string[],
+  concealed: readonly string[],
+  find: (id: string) => Predecessor | undefined,
+): Obstacle | undefined {
   const [first, ...others] = awaited;
   if (first === undefined) return undefined;
   for (const sessionId of awaited) {
     const end = endWithoutLanding(find(sessionId));
-    if (end !== undefined) return { sessionId, holds: true, message: `It comes after ${shortId(sessionId)}, ${end}.` };
+    if (end !== undefined) return { sessionId, holds: true, message: `It comes after ${nameOf(sessionId, concealed)}, ${end}.` };
   }
   // The iteration of a set includes what is added meanwhile.
   const chain = new Set(awaited);
@@ -85,10 +104,14 @@ function obstacleAmong(awaited: readonly string[], find: (id: string) => Predece
     const found = find(sessionId);
     const need = found && landedCommit(found) === undefined ? needForPerson(found) : undefined;
     const through = awaited.includes(sessionId) ? "" : "a task that waits for ";
-    if (need !== undefined) return { sessionId, isPaused: true, message: `It waits for ${through}${shortId(sessionId)}, ${need}.` };
+    if (need !== undefined)
+      return { sessionId, isPaused: true, message: `It waits for ${through}${nameOf(sessionId, concealed)}, ${need}.` };
     for (const earlier of found?.landing?.awaited ?? []) chain.add(earlier);
   }
-  return { sessionId: first, message: `It waits for ${shortId(first)}${others.length === 0 ? "" : ` and ${others.length} more`}.` };
+  return {
+    sessionId: first,
+    message: `It waits for ${nameOf(first, concealed)}${others.length === 0 ? "" : ` and ${others.length} more`}.`,
+  };
 }
 
 function endWithoutLanding(found: Predecessor | undefined): string | undefined {

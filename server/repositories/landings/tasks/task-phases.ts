@@ -7,8 +7,11 @@ import { isAllUnread, type StoredLanding } from "../stored-landing.ts";
 /** A base can get earlier work late, for example if that was merged at a server and the folder has not pulled it yet. */
 const FOR_EARLIER_WORK: WaitLimit = { ms: 600_000, reason: "blocked" };
 
-export function followTasks(landing: StoredLanding, { awaited, needed, obstacle }: LandingEvent & { type: "tasks_checked" }): void {
-  Object.assign(landing, { awaited, needed: [...(landing.needed ?? []), ...needed] });
+export function followTasks(
+  landing: StoredLanding,
+  { awaited, needed, concealed, obstacle }: LandingEvent & { type: "tasks_checked" },
+): void {
+  Object.assign(landing, { awaited, concealed, needed: [...(landing.needed ?? []), ...needed] });
   if (obstacle?.holds) {
     if (landing.phase !== "held" || landing.waitsFor !== obstacle.sessionId) hold(landing, "other_tasks", obstacle.message);
     landing.waitsFor = obstacle.sessionId;

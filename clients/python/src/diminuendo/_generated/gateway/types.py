@@ -7719,9 +7719,9 @@ class Landing(TypedDict):
     """Prompt of its task. Lists of landings omit it."""
     job: NotRequired[LandingJob]
     after: NotRequired[list[SessionId]]
-    """Sessions whose work has to land first."""
+    """Sessions whose work has to land first. It omits one that not all readers of this session may read."""
     waitsFor: NotRequired[SessionId]
-    """Present with the reason `other_tasks`: the session that `message` names as the cause. It can be a predecessor of one in `after`."""
+    """The earlier session that `message` names as the cause of a wait or a hold. It can be a predecessor of one in `after`."""
     changesTests: NotRequired[list[ChangeableTests]]
     """Tests and their settings that the work may change."""
     isTaskDue: NotRequired[bool]

@@ -32,8 +32,8 @@ import java.util.List;
  * @param subject First line of the message of its commits. Until its task is done, that is by default the name of the session.
  * @param task Prompt of its task. Lists of landings omit it. Optional.
  * @param job Name that groups the landings of one plan: one line, without spaces at its ends. Optional.
- * @param after Sessions whose work has to land first. Optional.
- * @param waitsFor Present with the reason {@code other_tasks}: the session that {@code message} names as the cause. It can be a predecessor of one in {@code after}. Optional.
+ * @param after Sessions whose work has to land first. It omits one that not all readers of this session may read. Optional.
+ * @param waitsFor The earlier session that {@code message} names as the cause of a wait or a hold. It can be a predecessor of one in {@code after}. Optional.
  * @param changesTests Tests and their settings that the work may change. Optional.
  * @param isTaskDue True while the agent has not completed its task. Approving the held landing then approves no files, and lets the agent work. Optional.
  * @param isApprovedInAdvance True if the work is approved in advance, and no person has approved its files since. Optional.
@@ -184,9 +184,9 @@ public record Landing(
     public Builder task(String value) { this.task = value; return this; }
     /** Name that groups the landings of one plan: one line, without spaces at its ends. Optional. */
     public Builder job(String value) { this.job = value; return this; }
-    /** Sessions whose work has to land first. Optional. */
+    /** Sessions whose work has to land first. It omits one that not all readers of this session may read. Optional. */
     public Builder after(List<String> value) { this.after = value; return this; }
-    /** Present with the reason {@code other_tasks}: the session that {@code message} names as the cause. It can be a predecessor of one in {@code after}. Optional. */
+    /** The earlier session that {@code message} names as the cause of a wait or a hold. It can be a predecessor of one in {@code after}. Optional. */
     public Builder waitsFor(String value) { this.waitsFor = value; return this; }
     /** Tests and their settings that the work may change. Optional. */
     public Builder changesTests(List<String> value) { this.changesTests = value; return this; }
