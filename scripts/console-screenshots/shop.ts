@@ -68,6 +68,37 @@ const FINDING = {
 
 export const FIX_TOTAL = "Fix the cart total. It ignores quantities. Add a test.";
 export const ADD_SHIPPING = "Add a shipping fee. It is €4 for totals below €50.";
+export const PLAN_DISCOUNTS = "Plan discount codes. Change nothing yet.";
+/** The tasks of that job. Each writes a module and its test. */
+const DISCOUNT_TASKS = [
+  {
+    name: "Look up discount codes",
+    prompt: "The shop gets discount codes. Add src/codes.js, in which SPRING gives 10%, and test it.",
+    after: [],
+    module: "codes",
+    source: 'export const codes = (code) => (code === "SPRING" ? 10 : 0);',
+    check: 'codes("SPRING"), 10',
+  },
+  {
+    name: "Reduce a total",
+    prompt: "The shop gets discount codes. Add src/reduce.js, which takes a percentage off a total, and test it.",
+    after: [],
+    module: "reduce",
+    source: "export const reduce = (total, percent) => total - (total * percent) / 100;",
+    check: "reduce(50, 10), 45",
+  },
+  {
+    name: "Apply a code at checkout",
+    prompt: "Add src/checkout.js, which applies a discount code with the two other modules. Test a whole order.",
+    after: ["Look up discount codes", "Reduce a total"],
+    module: "checkout",
+    source: `import { codes } from "./codes.js";
+import { reduce } from "./reduce.js";
+
+export const checkout = (total, code) => reduce(total, codes(code));`,
+    check: 'checkout(50, "SPRING"), 45',
+  },
+];
 
 let calls = 0;
 const call = (name: string, input: object): Step => ({ call: `call-${++calls}`, name, input: JSON.stringify(input) });
@@ -91,8 +122,20 @@ const FIXING: Step[][] = [
     },
   ],
 ];
+
+function addingModule({ module, source, check }: (typeof DISCOUNT_TASKS)[number]): Step[][] {
+  const test = TEST.replace(
+    /import \{ total.*/s,
+    `import { ${module} } from "../src/${module}.js";\n\ntest("${module}", () => assert.equal(${check}));\n`,
+  );
+  const files = { [`src/${module}.js`]: `${source}\n`, [`test/${module}.test.js`]: test };
+  return [Object.entries(files).map(([path, content]) => call("write_file", { path, content }))];
+}
+
+const PLAN = { name: "Discount codes", tasks: DISCOUNT_TASKS.map(({ name, prompt, after }) => ({ name, prompt, after })) };
 /** The model's answers in one turn, by a part of its prompt. A review quotes the task, so the first match counts. */
 const ANSWERS: Readonly<Record<string, Step[][]>> = {
+  "No person reads this change": [[{ text: JSON.stringify({ findings: [] }) }]],
   "Review the change below": [
     [call("write_file", { path: FINDING.testPath, content: SAVED_TEST })],
     [{ text: JSON.stringify({ findings: [FINDING] }) }],
@@ -102,6 +145,9 @@ const ANSWERS: Readonly<Record<string, Step[][]>> = {
     [call("write_file", { path: FINDING.testPath, content: SAVED_TEST })],
     [{ text: "The reviewer is right. An item without a quantity counts once again." }],
   ],
+  "Split the job": [[{ text: JSON.stringify(PLAN) }]],
+  [PLAN_DISCOUNTS]: [[{ text: "I would look up a code, reduce the total by its percentage, and combine both at checkout." }]],
+  ...Object.fromEntries(DISCOUNT_TASKS.map((task) => [task.prompt, addingModule(task)])),
   [FIX_TOTAL]: FIXING,
   [ADD_SHIPPING]: [
     [call("write_file", { path: "src/shipping.js", content: "export const shipping = (total) => (total < 50 ? 4 : 0);\n" })],

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import type { Page } from "playwright-core";
 import { userDataFolder } from "../../clients/cli/gateway/local-gateway.ts";
-import { ADD_SHIPPING, createShop, FIX_TOTAL, startShopModel } from "./shop.ts";
+import { ADD_SHIPPING, createShop, FIX_TOTAL, PLAN_DISCOUNTS, startShopModel } from "./shop.ts";
 
 const COMMAND = fileURLToPath(new URL("../../clients/cli/diminuendo.js", import.meta.url));
 const run = promisify(execFile);
@@ -48,7 +48,6 @@ async function useConsole(page: Page, take: PictureTaker): Promise<void> {
     await page.locator(".new-task textarea").fill(task);
     await page.keyboard.press("Enter");
     await page.waitForURL("**/s/**");
-    await goHome();
   };
 
   await page.getByText("Review the proposed commands").click();
@@ -57,8 +56,10 @@ async function useConsole(page: Page, take: PictureTaker): Promise<void> {
   await button("Accept").click();
   await button("Accept").waitFor({ state: "detached" });
 
-  await start(ADD_SHIPPING);
-  await start(FIX_TOTAL);
+  for (const task of [ADD_SHIPPING, FIX_TOTAL]) {
+    await start(task);
+    await goHome();
+  }
   await page.getByRole("link", { name: "Look at it" }).nth(1).waitFor();
   await take("tutorial-tasks", page);
   for (const task of [ADD_SHIPPING, FIX_TOTAL]) {
@@ -84,6 +85,18 @@ async function useConsole(page: Page, take: PictureTaker): Promise<void> {
   await button("Approve and land").click();
   await page.getByRole("heading", { name: "2 of 2 landed." }).waitFor();
   await take("tutorial-landed", page);
+  await button("Dismiss").click();
+
+  await start(PLAN_DISCOUNTS);
+  await button("Copy answer").waitFor();
+  await button("More actions").click();
+  await page.getByText("Split into tasks").click();
+  await button("Propose tasks").click();
+  await button("Approve and start 3 tasks").waitFor();
+  await take("tutorial-plan", page);
+  await button("Approve and start 3 tasks").click();
+  await page.locator(".landing-job").getByText("3 of 3 landed.").waitFor({ timeout: 120_000 });
+  await take("tutorial-job", page);
 }
 
 /** Presses an option of a request until it is gone. The console ignores answers for a moment after a request has appeared or moved. */
