@@ -8,6 +8,7 @@ import { PATIENT } from "../../repositories/comparisons/testing/test-comparisons
 import { landingClient } from "../../repositories/landings/testing/test-landings.ts";
 import { Checkpoints } from "../../sessions/git/checkpoints.ts";
 import { GitError } from "../../sessions/git/git.ts";
+import { readSession } from "../../sessions/session-store.ts";
 import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
 import { createRepository } from "../../test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
@@ -121,8 +122,8 @@ test("the only review of a run that lands counts towards the daily cost, and hol
   expect(await landings.until(sessionId)).toMatchObject({ state: "held", message: expect.stringContaining("daily cost limit") });
   const { items } = await tenant.ok("bob", `GET sessions/${sessionId}/reviews`);
   expect(items).toHaveLength(1);
-  const reviewer = await tenant.ok("bob", `GET sessions/${items[0].reviewerSessionId}`);
-  expect([reviewer.credentialScope, reviewer.restrictions]).toEqual(["shared", { git: "read" }]);
+  const reviewer = await readSession(tenant.gateway.storage, "acme", items[0].reviewerSessionId);
+  expect([reviewer?.credentialScope, reviewer?.restrictions]).toEqual(["shared", { git: "read" }]);
 });
 
 test("the work of a webhook does not land without a sandbox for its reviewer, even if the trigger is gone by then", async () => {

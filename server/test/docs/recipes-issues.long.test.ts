@@ -76,6 +76,7 @@ test("labelled issues cannot land without a sandbox", async () => {
 
 testWith("bwrap")("an issue lands only if maintainers have written and labelled it", async () => {
   const host = await startGithub();
+  host.repository.rules = { checks: ["test"] };
   const { url, lands } = await follow(host, "required");
   // These threads would hide the pull requests of the host.
   const threads = new MockThreads(await MockGithub.start());
