@@ -1634,10 +1634,11 @@ func (s *LandingsService) Review(ctx context.Context, sessionID string, landingI
 	return fetch[*Landing](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/landings/{landingId}/review", path: []any{sessionID, landingID}, body: body, statuses: []int{200}, mode: modeSlow, options: options})
 }
 
-// Retry lets a waiting landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
+// Retry lets a waiting or blocked landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
 // although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
 //
-// Fails with `INVALID_STATE` unless the landing is waiting with `retryAt`, or if the repository has no test command that it needs.
+// Fails with `INVALID_STATE` unless the landing has `retryAt` or is held with the reason `blocked`, or if the repository has no test
+// command that it needs.
 //
 // `POST /api/v1/sessions/{sessionId}/landings/{landingId}/retry`. Requires `session:write` and `session:read`.
 func (s *LandingsService) Retry(ctx context.Context, sessionID string, landingID string, options ...CallOption) (*Landing, error) {

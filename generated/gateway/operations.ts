@@ -4900,10 +4900,11 @@ export interface LandingsOperations<Call> {
   readonly review: (input: LandingsReviewInput, call: Call) => Promise<LandingsReviewResult>;
 
   /**
-   * Lets a waiting landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
+   * Lets a waiting or blocked landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
    * although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
    *
-   * Fails with `INVALID_STATE` unless the landing is waiting with `retryAt`, or if the repository has no test command that it needs.
+   * Fails with `INVALID_STATE` unless the landing has `retryAt` or is held with the reason `blocked`, or if the repository has no test
+   * command that it needs.
    */
   readonly retry: (input: LandingsRetryInput, call: Call) => Promise<LandingsRetryResult>;
 

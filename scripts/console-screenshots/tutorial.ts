@@ -92,7 +92,7 @@ async function useConsole(page: Page, take: PictureTaker): Promise<void> {
   await button("More actions").click();
   await page.getByText("Split into tasks").click();
   await button("Propose tasks").click();
-  await button("Approve and start 3 tasks").waitFor();
+  await page.getByText("No person will read this work").waitFor();
   await take("tutorial-plan", page);
   await button("Approve and start 3 tasks").click();
   await page.locator(".landing-job").getByText("3 of 3 landed.").waitFor({ timeout: 120_000 });

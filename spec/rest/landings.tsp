@@ -467,7 +467,7 @@ model LandingEntries {
   @withoutContent
   `landing.waiting`: LandingEntry;
 
-  /** Somebody has asked a waiting landing to run its tests again. */
+  /** Somebody has asked a waiting or blocked landing to run its tests again. */
   @withoutContent
   `landing.retried`: LandingEntry;
 
@@ -613,10 +613,11 @@ interface Landings {
   review(@path sessionId: SessionId, @path landingId: LandingId, ...SlowRequest, @body body: LandingReview): Landing | InProgress | Problem;
 
   /**
-   * Lets a waiting landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
+   * Lets a waiting or blocked landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
    * although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
    *
-   * Fails with `INVALID_STATE` unless the landing is waiting with `retryAt`, or if the repository has no test command that it needs.
+   * Fails with `INVALID_STATE` unless the landing has `retryAt` or is held with the reason `blocked`, or if the repository has no test
+   * command that it needs.
    */
   @summary("Tests a waiting landing again")
   @post

@@ -1,14 +1,14 @@
 import { readFile, rename, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, test, vi } from "vitest";
+import Database from "better-sqlite3";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { ScriptedAgents, type ScriptedTurn } from "../../agents/testing/scripted-agents.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { PATIENT } from "../../repositories/comparisons/testing/test-comparisons.ts";
 import { landingClient } from "../../repositories/landings/testing/test-landings.ts";
 import { Checkpoints } from "../../sessions/git/checkpoints.ts";
 import { GitError } from "../../sessions/git/git.ts";
-import { readSession } from "../../sessions/session-store.ts";
 import { AccessTenant } from "../../test/fixtures/access-tenant.ts";
 import { createRepository } from "../../test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
@@ -47,7 +47,7 @@ async function openProject(settings: object = { testCommand: "sh tests/notes.sh"
     };
     return { path, sessionId, workspace, turn, end };
   }
-  return { tenant, agents, location, repositoryId, begin, landings: landingClient(gateway, "acme~bob") };
+  return { tenant, agents, location, repositoryId, begin, dataDir: gateway.dataDir, landings: landingClient(gateway, "acme~bob") };
 }
 
 test("the work of a run lands, although its agent cannot push", async () => {
@@ -112,7 +112,7 @@ test("repairs count towards the daily cost, once, and end at its limit", async (
 });
 
 test("the only review of a run that lands counts towards the daily cost, and holds the landing at its limit", async () => {
-  const { tenant, agents, begin, repositoryId, landings } = await openProject();
+  const { tenant, agents, begin, repositoryId, landings, dataDir } = await openProject();
   await tenant.ok("ada", `PATCH repositories/${repositoryId}`, { autoReview: { agentType: "scripted", maxRounds: 0 } });
   const { path, sessionId, turn, end } = await begin("new", REVIEWED, []);
   await tenant.ok("bob", `PATCH ${path}`, { maxCostPerDay: "5" });
@@ -122,8 +122,10 @@ test("the only review of a run that lands counts towards the daily cost, and hol
   expect(await landings.until(sessionId)).toMatchObject({ state: "held", message: expect.stringContaining("daily cost limit") });
   const { items } = await tenant.ok("bob", `GET sessions/${sessionId}/reviews`);
   expect(items).toHaveLength(1);
-  const reviewer = await readSession(tenant.gateway.storage, "acme", items[0].reviewerSessionId);
-  expect([reviewer?.credentialScope, reviewer?.restrictions]).toEqual(["shared", { git: "read" }]);
+  const sql = "SELECT credential_scope, restrictions FROM sessions WHERE id = ?";
+  const registry = new Database(new Layout(dataDir).registry("acme"), { readonly: true });
+  onTestFinished(() => void registry.close());
+  expect(Object.values(registry.prepare(sql).get(items[0].reviewerSessionId) ?? {})).toEqual(["shared", '{"git":"read"}']);
 });
 
 test("the work of a webhook does not land without a sandbox for its reviewer, even if the trigger is gone by then", async () => {

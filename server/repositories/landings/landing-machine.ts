@@ -27,7 +27,7 @@ const WORKING: readonly Phase[] = ["work", "await_review", "wait", "review", "pr
 const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
   approved: ["held"],
   rejected: ["held"],
-  retried: ["wait"],
+  retried: ["wait", "held"],
   tasks_checked: ["await_tasks", "held"],
   held: [...WORKING, "await_tasks"],
   base_lacks: ["work", "prepare"],

@@ -168,7 +168,7 @@ export class Landings {
       const notWaiting = new GatewayError("INVALID_STATE", "The landing is not waiting. To test a held one again, approve it.");
       if (before.phase === "await_tasks")
         throw new GatewayError("INVALID_STATE", "The landing waits for other tasks, so it has nothing to test yet.");
-      if (before.phase !== "wait") throw notWaiting;
+      if (before.phase !== "wait" && before.reason !== "blocked") throw notWaiting;
       await this.#admit(call, before);
       const key = { tenantId: call.membership.tenantId, landingId, step: before.step };
       const after = await this.#parts.store.apply(key, { type: "retried", settings: await this.#settingsFor(call, before) }, cause);

@@ -126,7 +126,7 @@ export const COMMANDS = [
   }),
   command({
     name: "landings retry",
-    about: "let a waiting landing run its tests and those of the base again now",
+    about: "let a waiting or blocked landing run its tests and those of the base again now",
     example: "diminuendo landings retry $ID",
     arguments: [SESSION],
     options: { "no-wait": APPROVAL["no-wait"] },

@@ -135,7 +135,8 @@ export async function landingResult(rest: RestClient, landing: Landing): Promise
     const again = landing.isApprovedInAdvance ? "continue from these files" : landing.round > 0 && "try again";
     const reject = again ? `\nLet the agent ${again} with: diminuendo landings reject ${id} COMMENT` : "";
     const approve = landing.isTaskDue ? holdAdvice(landing) : `Continue with: diminuendo landings approve ${id} --tree ${to}`;
-    const decisions = `\n${approve}${review}${reject}${stop}`;
+    const retry = landing.reason === "blocked" ? `\nOnce the cause is gone, try again with: diminuendo landings retry ${id}` : "";
+    const decisions = `${retry}\n${approve}${review}${reject}${stop}`;
     const footer = state === "held" ? (await fixAdvice(rest, landing)) + decisions : waitAdvice([landing]);
     return { json: { ...landing, tree: to, patch }, text, ...(footer !== undefined && { footer }) };
   } catch (error) {

@@ -71,9 +71,9 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
         {held && !held.isTaskDue && (held.isApprovedInAdvance || held.round > 0) && (
           <Button onClick={() => setRejecting(true)}>{held.isApprovedInAdvance ? "Ask for changes" : "Reject"}</Button>
         )}
-        {state === "waiting" && landing.reason !== "other_tasks" && mayChange(session) && (
+        {(state === "waiting" ? landing.reason !== "other_tasks" : landing.reason === "blocked") && mayChange(session) && (
           <Button disabled={isBusy} onClick={() => run(() => rest.landings.retry(key))}>
-            Test again
+            {state === "waiting" ? "Test again" : "Try again"}
           </Button>
         )}
         <Button onClick={() => setShowsSteps(true)}>Steps</Button>

@@ -9,7 +9,7 @@ import { filesOf } from "../gateway/attachments.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { sessions } from "../gateway/sessions.ts";
-import { choice, chosen, reloadOffered } from "../repositories/source-choice.ts";
+import { choice, chosen, reloadOffered, uncommittedFiles } from "../repositories/source-choice.ts";
 import { Button } from "../ui/button.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Checkbox, valuesOf } from "../ui/form.tsx";
@@ -22,6 +22,7 @@ import { RepositoryConsent, requireConsent } from "./repository-consent.tsx";
 export type StartLanding = (message: Message, options: TaskOptions) => Promise<string>;
 
 const NO_FILES = "A task that lands by itself takes no attachments. Remove them, or turn off “Land when done”.";
+const NO_UNCOMMITTED = "A task that lands by itself begins from the newest commit. Leave out your uncommitted files, or commit them.";
 const NO_BRANCH = "To land when done, choose a registered repository and one of its branches.";
 
 interface TaskLandingProps {
@@ -43,8 +44,10 @@ export function TaskLanding({ draft, agentType, start }: TaskLandingProps): JSX.
   const ways = repository === undefined ? [] : likelyWays(repository);
   const way = ways.find((each) => each === wanted) ?? ways[0];
   const login = way === "pull_request" && asked?.repositoryId === repository?.id ? asked?.url : undefined;
+  const hasUncommitted = choice.value.includeUncommitted && uncommittedFiles.value > 0;
   const startLanding: StartLanding = async ({ text: task, attachments }, options) => {
     if (attachments.length > 0) throw new Error(NO_FILES);
+    if (hasUncommitted) throw new Error(NO_UNCOMMITTED);
     if (repository === undefined || way === undefined || form.current === null) throw new Error(NO_BRANCH);
     if (!form.current.reportValidity()) throw new Error("Correct the marked field, and send the task again.");
     const { id: repositoryId } = repository;
@@ -73,6 +76,7 @@ export function TaskLanding({ draft, agentType, start }: TaskLandingProps): JSX.
         {!advance.skipReview && " and its reviewer finds nothing"}.
       </p>
       {filesOf(draft).value.length > 0 && <p class="caution">{NO_FILES}</p>}
+      {hasUncommitted && <p class="caution">{NO_UNCOMMITTED}</p>}
       {way === undefined && <p class="caution">{NO_BRANCH}</p>}
       {repository && <RepositoryConsent repository={repository} branch={choice.value.ref} agentType={agentType} onDone={reloadOffered} />}
       {way !== undefined && (

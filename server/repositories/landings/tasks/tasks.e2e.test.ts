@@ -102,7 +102,7 @@ test("a stopped predecessor holds the next task until it is landing again, or th
   expect(await api.until(third)).toMatchObject({ state: "landed" });
 
   expect(await api.call("POST", `/sessions/${first}/landings`, { after: [last] })).toMatchObject({
-    detail: `The landing cannot wait for ${last.slice(0, 8)}.`,
+    detail: `The landing cannot wait for ${last.slice(0, 8)}, because it would then wait for itself.`,
     details: [{ path: "/body/after/0" }],
   });
   expect(await api.land(first)).toMatchObject({ job: "Files" });
@@ -120,6 +120,16 @@ test("a task does not start on a base that lacks the landed work", async () => {
   expect(await api.events(second, "turn_started")).toEqual([]);
   await sh(folder, `git reset -q --hard ${commit}`);
   expect(await api.until(second)).toMatchObject({ state: "landed" });
+});
+
+test("a task that the user's own file blocks is tried again without an approval of its files", async () => {
+  const { folder, task, ...api } = await startReviewedLanding();
+  await sh(folder, "echo Mine >> notes.txt");
+  const id = await task("echo Theirs >> notes.txt", { skipReview: true });
+  expect(await api.until(id)).toMatchObject(held("blocked", "notes.txt"));
+  await sh(folder, "git checkout -q notes.txt");
+  await api.retry(id);
+  expect(await api.until(id)).toMatchObject({ state: "landed", isUnread: true, isApprovedInAdvance: true });
 });
 
 test("options that would be ignored, and sessions that cannot land, start nothing", async () => {

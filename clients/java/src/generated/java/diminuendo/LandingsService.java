@@ -96,9 +96,10 @@ public final class LandingsService {
   }
 
   /**
-   * Lets a waiting landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
+   * Lets a waiting or blocked landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
    * although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
-   * <p>Fails with {@code INVALID_STATE} unless the landing is waiting with {@code retryAt}, or if the repository has no test command that it needs.
+   * <p>Fails with {@code INVALID_STATE} unless the landing has {@code retryAt} or is held with the reason {@code blocked}, or if the repository has no test
+   * command that it needs.
    * <p><code>POST /api/v1/sessions/{sessionId}/landings/{landingId}/retry</code>. Requires {@code session:write} and {@code session:read}.
    */
   public Landing retry(String sessionId, String landingId, CallOption... options) {

@@ -6552,10 +6552,11 @@ class LandingsOperations:
         landing_id: LandingId,
         idempotency_key: Optional[str] = None,
     ) -> Landing:
-        """Lets a waiting landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
+        """Lets a waiting or blocked landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
         although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
 
-        Fails with `INVALID_STATE` unless the landing is waiting with `retryAt`, or if the repository has no test command that it needs.
+        Fails with `INVALID_STATE` unless the landing has `retryAt` or is held with the reason `blocked`, or if the repository has no test
+        command that it needs.
 
         `POST /api/v1/sessions/{sessionId}/landings/{landingId}/retry`. Requires `session:write` and `session:read`.
 
