@@ -15,6 +15,7 @@ Each task goes to an agent in a new session, which sees its prompt and the repos
 
 - Prefer few tasks. Each has to change files, and to leave all tests passing.
 - Put tasks in sequence if they edit the same files, or if one needs the code of another. The others work at the same time.
+- Name each task like the subject of a commit in this repository.
 - End with a task that adds tests of the whole job.
 - In each prompt, state the goal of the job, the decisions that matter, and what the task has to do and to test.
 - A task cannot change hooks or CI files, and only those existing tests that its changesTests lists.`;

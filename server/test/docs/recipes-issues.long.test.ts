@@ -54,16 +54,14 @@ async function follow(host: TestHost, SANDBOX: string, recipe = RECIPE) {
     await expect.poll(runs, PATIENT).toMatchObject([{ status: "succeeded" }]);
     const sessionId = (await runs())[0]?.sessionId ?? "";
     await expect.poll(() => api.latest(sessionId), PATIENT).toHaveProperty("pullRequestUrl");
-    await pass(
-      (await git(clone, "ls-remote", "--heads"))
-        .split("\n")
-        .find((line) => !line.endsWith("/main"))
-        ?.slice(0, 40) ?? "",
-    );
+    await git(clone, "fetch", "-q");
+    const head = (await git(clone, "for-each-ref", "--format=%(objectname)", "refs/remotes/origin/diminuendo")).trim();
+    expect(await git(clone, "log", "-1", head)).toContain("Fixes #1");
+    await pass(head);
     const landing = await api.until(sessionId, undefined, PATIENT);
     expect(landing, landing.message).toMatchObject({ state: "landed", reviewer: "assistant" });
     await git(clone, "pull", "-q");
-    expect(await git(clone, "log", "--name-only")).toMatch(/Fixes #1.*tests\/tax.sh/s);
+    expect(await git(clone, "log", "--name-only")).toContain("tests/tax.sh");
     expect(await runs()).toHaveLength(1);
     return model.requests.map(({ body }) => JSON.stringify(body.messages));
   }
