@@ -54,7 +54,7 @@ test.each([
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const { kept, prompts, steering } = running(answer);
-  await vi.runAllTimersAsync();
+  await vi.advanceTimersByTimeAsync(60_000);
   await steering.delivered;
   expect(kept).toEqual(["first", "second"]);
   expect(prompts.steer).toHaveBeenCalledOnce();
