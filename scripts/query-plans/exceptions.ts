@@ -18,6 +18,8 @@ export const SMALL: ReadonlySet<string> = new Set([
   ...["sqlite_autoindex_personal_credentials_2", "registry_personal_credentials_tenant_id_user_id_name_key"],
   // Read by member, who has at most `permissionRules` rows.
   "permission_rules_by_user",
+  // Read by job, which has the tasks of one plan.
+  "landings_by_job",
   // A fixed number of rows for each repository.
   "test_results",
   // One row for each agent and member.
@@ -372,6 +374,10 @@ export const POSTGRES_EXCEPTIONS: readonly Exception[] = [
 /** Statements of registries and of the platform that PostgreSQL rejects, or for which it reads more than SQLite. */
 export const SHARED_EXCEPTIONS: readonly Exception[] = [
   {
+    reason: "Compares one short column of a tenant's landings. See `LANDING_JOB_COLUMN` for the lack of an index.",
+    statements: ["server/repositories/landings/landing-store.ts: job = ?"],
+  },
+  {
     reason: "Sorts the files that a sweep removes.",
     statements: ["server/files/uploads/uploads.ts: WHERE used_at IS NULL"],
   },
@@ -403,6 +409,8 @@ export const SCHEMA_DIFFERENCES: readonly string[] = [
   ...["credit_ledger index credit_ledger_held: only in SQLite", "files index files_counted: only in SQLite"],
   // Finds the jobs of a gateway that is gone.
   "jobs index jobs_taken: only in PostgreSQL",
+  // See `LANDING_JOB_COLUMN`.
+  "landings index landings_by_job: only in SQLite",
   // The unique index is on a hash.
   ...["repositories index repositories_by_location: only in PostgreSQL", "repositories unique location: only in SQLite"],
 ];

@@ -92,12 +92,16 @@ export class LandingStore {
     before: number,
     limit: number,
   ): Promise<(StoredLanding & { number: number })[]> {
-    const filters = omitUndefined({ "session_id = ?": sessionId, "job = ?": job });
-    const conditions = [...Object.keys(filters), ...(open ? ["queue IS NOT NULL"] : []), "number < ?"];
+    const conditions = [
+      ...(sessionId === undefined ? [] : ["session_id = ?"]),
+      ...(job === undefined ? [] : ["job = ?"]),
+      ...(open ? ["queue IS NOT NULL"] : []),
+      "number < ?",
+    ];
     // @reads sessions: a page must not have gaps where sessions are private.
     const sql = `SELECT number, document FROM landings WHERE ${conditions.join(" AND ")}
       AND (SELECT ${IS_VISIBLE} FROM sessions WHERE sessions.id = session_id) ORDER BY number DESC LIMIT ?`;
-    const params = [...Object.values(filters), before, userId, userId, limit];
+    const params = [...[sessionId, job].filter((value) => value !== undefined), before, userId, userId, limit];
     const rows = await this.#query<{ number: number; document: string }>(tenantId, sql, params);
     return rows.map(({ number, document }) => ({ ...(JSON.parse(document) as StoredLanding), number }));
   }

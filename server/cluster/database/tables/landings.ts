@@ -29,10 +29,9 @@ export const LANDING_TABLES = `${TABLES}
   ALTER TABLE registry_landings ADD ${OF_SESSION};
   ALTER TABLE registry_session_tests ADD ${OF_SESSION};`;
 
-/** The job of a landing, as in a registry. */
+/** The job of a landing. It has no index here, because creating one would reset the first statistics of an empty table. */
 export const LANDING_JOB_COLUMN = inByteOrder(`
   ALTER TABLE registry_landings ADD job text;
-  CREATE INDEX landings_by_job ON registry_landings (tenant_id, job, number) WHERE job IS NOT NULL;
   ${tenantView("landings")}`);
 
 /** The test results that landings remember, as in a registry. */
