@@ -315,6 +315,11 @@ export function isAllUnread(landing: StoredLanding): boolean {
   return landing.approval.isInAdvance === true && clearedOf(landing) === landing.approval.head;
 }
 
+/** Returns `changesTests`, which applies only until a person approves the files. */
+export function changeableTests({ options, approval }: StoredLanding): readonly string[] {
+  return approval.isInAdvance ? (options.changesTests ?? []) : [];
+}
+
 /** Returns the beginning of a sentence about the new code. */
 export function authorOfNewCode({ approval }: StoredLanding): string {
   return approval.isInAdvance ? "The work" : "The repair";

@@ -9,7 +9,7 @@ import { readLastMessage } from "../../../sessions/history/turn-report.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import { abbreviatedPaths } from "../../git-commands.ts";
 import { costLimit } from "../landing-machine.ts";
-import type { StoredLanding } from "../stored-landing.ts";
+import { changeableTests, type StoredLanding } from "../stored-landing.ts";
 import { repairPermissions } from "./repair-permissions.ts";
 import { Hold, type Step } from "./step.ts";
 import { WorkingTime } from "./working-time.ts";
@@ -49,9 +49,10 @@ export async function endUpdate({ landing, workspace, call }: Step): Promise<Ses
 }
 
 /** Returns the paragraph of a prompt that names `changesTests`; empty if there are none. */
-export function allowedTests({ options: { changesTests = [] }, approval }: StoredLanding): string {
-  if (changesTests.length === 0 || !approval.isInAdvance) return "";
-  const named = withoutFileMentions(changesTests.map((path) => JSON.stringify(path)).join(", "));
+export function allowedTests(landing: StoredLanding): string {
+  const patterns = changeableTests(landing);
+  if (patterns.length === 0) return "";
+  const named = withoutFileMentions(patterns.map((path) => JSON.stringify(path)).join(", "));
   return `The user allows you to change these tests and settings where the task requires it: ${named}.`;
 }
 

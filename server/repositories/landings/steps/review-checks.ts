@@ -15,7 +15,15 @@ import type { FileChange } from "../../test-runs/verdicts/file-change.ts";
 import { testPathMatcher, testPathsAmong } from "../../test-runs/verdicts/test-paths.ts";
 import { countPassed, describeTestChanges, failedNames } from "../../test-runs/verdicts/verdict-tasks.ts";
 import type { LandingEvent } from "../landing-events.ts";
-import { authorOfNewCode, candidateOf, clearedOf, isAllUnread, type StoredLanding, type Unread } from "../stored-landing.ts";
+import {
+  authorOfNewCode,
+  candidateOf,
+  changeableTests,
+  clearedOf,
+  isAllUnread,
+  type StoredLanding,
+  type Unread,
+} from "../stored-landing.ts";
 import { CandidateRuns } from "./candidate-runs.ts";
 import { Hold, type Step } from "./step.ts";
 
@@ -128,8 +136,9 @@ export async function checkTestFiles(step: Step, unread: Unread): Promise<boolea
 }
 
 /** Returns a function that checks whether `changesTests` names a file. */
-function allowedPaths({ options: { changesTests = [] }, approval }: StoredLanding): (path: string) => boolean {
-  return changesTests.length > 0 && approval.isInAdvance ? testPathMatcher(changesTests) : () => false;
+function allowedPaths(landing: StoredLanding): (path: string) => boolean {
+  const patterns = changeableTests(landing);
+  return patterns.length > 0 ? testPathMatcher(patterns) : () => false;
 }
 
 async function rolesOf(step: Step, { from, to, paths }: Unread, conflicts: readonly string[]): Promise<Map<string, Role>> {

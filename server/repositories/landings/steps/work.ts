@@ -1,5 +1,5 @@
 /* The phase `work`: the agent does the task, and its result becomes one commit on top of the base. */
-import { mergeBase, treeOf } from "../../../sessions/git/store-queries.ts";
+import { isAncestor, mergeBase, treeOf } from "../../../sessions/git/store-queries.ts";
 import { replanSetup } from "../../../sessions/reduction/setup-record.ts";
 import { withoutGitSteps } from "../../branch/prompts.ts";
 import type { LandingEvent } from "../landing-events.ts";
@@ -42,7 +42,7 @@ async function updateBranch(step: Step): Promise<string> {
   if (unfinished !== null) return withoutGitSteps(unfinished.view.prompt ?? "");
   const base = await workspace.fetchBase();
   await expectEarlierWork(step, base);
-  if ((await mergeBase((await workspace.store()).git, present.head, base.commit)) === base.commit) return "";
+  if (await isAncestor((await workspace.store()).git, base.commit, present.head)) return "";
   // The new commits may have other dependencies. This comes first, because a further attempt would find nothing to update.
   if (await replanSetup(parts.storage.layout, session.record.id, "ended")) session.agent.outdate();
   return withoutGitSteps((await workspace.update(await step.call(), { method: "merge" }, base)).prompt ?? "");
