@@ -4,7 +4,7 @@ import type { JobDefinition } from "../core/jobs/job.ts";
 import type { Module, ModuleContext } from "../core/modules/module.ts";
 import { finishAll } from "../core/util/queues.ts";
 import { nullIfDeleted } from "../sessions/api/background/background-sessions.ts";
-import { formerMembers } from "../sessions/former-members.ts";
+import { formerMembers, tenantsWithFormerMembers } from "../sessions/former-members.ts";
 import type { SessionParts } from "../sessions/session-parts.ts";
 import type { HostGrantStore } from "./network-grants/host-grant-store.ts";
 import { readAutoMerges } from "./pull-requests/auto-merges.ts";
@@ -80,6 +80,7 @@ export function leaverGrantsModule({ storage, config, now }: ModuleContext, { pa
     },
     onMemberRemoval: async (_tenantId, userId) =>
       addJob({ type: job.type, input: { userId, time: now() }, priority: "high", runAt: now() + LATE_GRANTS_MS }),
+    tenantsToStart: () => tenantsWithFormerMembers(storage),
     async startTenant(tenantId) {
       if ((await formerMembers(storage, tenantId)).length === 0) return;
       await storage.transact({ kind: "registry", tenantId }, addJob({ type: job.type, input: {}, dedupeKey: "start" }));

@@ -2,11 +2,17 @@ import type { Storage } from "../core/storage/storage.ts";
 
 type Reader = Pick<Storage, "query">;
 
+// @reads members: a tenant opens before the higher layer of members has started.
+const FORMER = "SELECT user_id FROM members WHERE removed = 1";
+
 /** Lists the IDs of the users who were removed from a tenant, and have not joined again. */
 export async function formerMembers(storage: Reader, tenantId: string): Promise<string[]> {
-  // @reads members: a tenant opens before the higher layer of members has started.
-  const sql = "SELECT user_id FROM members WHERE removed = 1";
-  return (await storage.query<{ user_id: string }>({ kind: "registry", tenantId }, sql, [])).map((row) => row.user_id);
+  return (await storage.query<{ user_id: string }>({ kind: "registry", tenantId }, FORMER, [])).map((row) => row.user_id);
+}
+
+/** Lists the tenants that may have former members. */
+export function tenantsWithFormerMembers(storage: Pick<Storage, "tenantsWhere">): Promise<string[]> {
+  return storage.tenantsWhere(FORMER);
 }
 
 /** Returns the member behind the actor of a journal entry, also behind a deleted API key; undefined if there is none. */

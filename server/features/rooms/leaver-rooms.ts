@@ -5,7 +5,7 @@ import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import { retryOnConflict } from "../../core/request/resource.ts";
 import { isRecord } from "../../core/util/objects.ts";
 import { isoTime } from "../../core/util/text.ts";
-import { formerMembers } from "../../sessions/former-members.ts";
+import { formerMembers, tenantsWithFormerMembers } from "../../sessions/former-members.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import { roomsNamespace } from "../settings/namespaces.ts";
 import { admitted, type RoomRecord } from "./room-resource.ts";
@@ -53,6 +53,7 @@ export function leaverRooms({ storage, now }: Pick<ModuleContext, "storage" | "n
         ...(record.agents?.length && record.agentsSetBy === userId ? [{ kind: "roomAgents", id, outcome: "stopped" } as const] : []),
       ]),
     onMemberRemoval: async (_tenantId, userId) => addJob({ type: job.type, input: { userId }, priority: "high" }),
+    tenantsToStart: () => tenantsWithFormerMembers(storage),
     async startTenant(tenantId) {
       if ((await formerMembers(storage, tenantId)).length === 0) return;
       await storage.transact({ kind: "registry", tenantId }, addJob({ type: job.type, input: {}, dedupeKey: "start" }));
