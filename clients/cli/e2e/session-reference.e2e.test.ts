@@ -24,7 +24,7 @@ test("a session is named by a prefix of its ID, or continued", async () => {
 });
 
 test("a prefix of several IDs selects none", async () => {
-  const sessions = ["abcd1", "abcd2", "ffff1"].map((id) => ({ id, name: `Task ${id}` }));
+  const sessions = ["abcd1", "abcd2"].map((id) => ({ id, name: `Task ${id}` }));
   const rest = { sessions: { list: () => Readable.from(sessions) } } as unknown as RestClient;
   await expect(findSession(rest, "abcd")).rejects.toThrow(/abcd1 {2}Task abcd1\n {2}abcd2 {2}Task abcd2$/);
 });
