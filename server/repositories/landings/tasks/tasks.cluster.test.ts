@@ -14,7 +14,7 @@ test("tasks move to a new worker during a turn, a review and the push that they 
   const second = await api.task(repository.id, "cat first.txt >> notes.txt", { commitMessage: "Second", after: [first] });
   for (const point of points) {
     await gates.reached(point, () => api.call("GET", "/landings"));
-    expect(await api.latest(second)).toMatchObject({ state: "waiting", waitsFor: first });
+    await expect.poll(() => api.latest(second)).toMatchObject({ state: "waiting", waitsFor: first });
     await replaceWorker("SIGKILL");
   }
   for (const id of [first, second]) {

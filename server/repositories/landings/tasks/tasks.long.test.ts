@@ -45,7 +45,7 @@ test("a kill in each phase of a task repeats no turn and no review, and strands 
   await killAt("first", "post-merge");
   // The folder has the first task, and its landing does not know that yet.
   await gates.reached("post-merge");
-  expect(await api.latest(second)).toMatchObject({ state: "waiting", waitsFor: first });
+  await expect.poll(() => api.latest(second)).toMatchObject({ state: "waiting", waitsFor: first });
   await killAt("post-merge", "post-merge");
 
   // The second task: the update of its branch, the set-up, the turn, the commit and the review.
