@@ -102,6 +102,7 @@ test("the search finds messages, fields and close codes, and keeps the query for
     ["approve", "POST /api/v1/sessions/{sessionId}/answers"],
     ["cancel", "POST /api/v1/sessions/{sessionId}/stop"],
     ["pagination", "Paging"],
+    ["page through sessions", "Paging"],
     ["cancel job", "POST /api/v1/jobs/{jobId}/cancel"],
     ["upload file", "POST /api/v1/files"],
     ["how do I remove projects?", "DELETE /api/v1/projects/{projectId}"],

@@ -2771,7 +2771,7 @@ func (s *SkillsService) Reset(ctx context.Context, skillID string, body SkillSco
 type SearchService struct{ client *Client }
 
 // Find searches everything in the tenant that the caller may read. Names rank before texts, whole words before parts of words, and new
-// results before old ones. A message that forks share is returned once. Of a text, the first `searchTextLength` characters are
+// results before old ones. A message that forks share is returned once. Of a file, the first `searchTextLength` characters are
 // searched. Later pages omit the results of earlier ones, and messages, sessions, files and entries that are newer than the first page.
 //
 // `GET /api/v1/search`. Requires `session:read`.

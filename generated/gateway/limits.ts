@@ -371,7 +371,7 @@ export const LIMITS = {
   idempotencyTime: 86400000,
   /** Maximum number of matches that a search ranks and counts. In matches. */
   searchMatches: 1000,
-  /** Length of the first part of a message or file that is searched. In characters. */
+  /** Length of the first part of a file that is searched. A longer message is searched in parts of this length. In characters. */
   searchTextLength: 100000,
   /** Length of the output of a tool call that is searched, beside problems: of a longer one, the last, first and most unusual lines. In characters. */
   searchOutputLength: 2000,

@@ -542,7 +542,7 @@ enum Limit {
   /** Maximum number of matches that a search ranks and counts. */
   @unit("matches") searchMatches: 1000,
 
-  /** Length of the first part of a message or file that is searched. */
+  /** Length of the first part of a file that is searched. A longer message is searched in parts of this length. */
   @unit("characters") searchTextLength: 100000,
 
   /** Length of the output of a tool call that is searched, beside problems: of a longer one, the last, first and most unusual lines. */

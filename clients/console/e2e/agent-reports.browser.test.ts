@@ -37,7 +37,7 @@ test("a session shows the work of a sub-agent, a notice, an exceeded limit, the 
   expect(await page.locator(".note.bad").innerText()).toMatch(/memory limit of 4 GiB.*"node" was killed.*SANDBOX_MEMORY/);
   // The call is folded until a result of the search leads to it.
   expect(await page.getByText("The cookie expires at once.").isVisible()).toBe(false);
-  await page.goto(`${gateway.url}/s/${sessionId}/turns/${turnId}?call=login.ts`);
+  await page.goto(`${gateway.url}/s/${sessionId}/turns/${turnId}?match=login.ts`);
   await page.getByText("The cookie expires at once.").waitFor();
   expect(await page.locator("summary:focus").innerText()).toMatch(/^Read login\.ts\s+1 line$/);
   expect(await findingsInBothThemes(page)).toEqual([]);

@@ -2,7 +2,7 @@
  * Ranks the entries of the search index. Pure.
  */
 
-const STOP_WORDS = new Set("a an and api by can do for from how i in is it its my of on or s the to v1 what with".split(" "));
+const STOP_WORDS = new Set("a an and api by can do for from how i in is it its my of on or s the through to v1 what with".split(" "));
 
 /** Groups of words that readers use for the same thing. */
 const SYNONYMS = [
@@ -43,19 +43,21 @@ function matcherOf(word) {
   };
 }
 
-/** Returns the entries that match every word of a query, best first. */
+/** Returns the entries that match every word of a query, or whose whole name it has, best first. */
 export function rank(entries, query) {
-  const matchers = termsOf(query).map(matcherOf);
+  const words = termsOf(query);
+  const matchers = words.map(matcherOf);
   const scoreOf = ({ title, name, fields, names, weight }) => {
     const scores = matchers.map((match) => Math.max(...fields.map((field) => match(field.terms) * field.weight)));
-    if (scores.includes(0)) return 0;
     // A name counts more, the more of it the query covers, and if that includes its first word, which is usually the verb.
     const matched = name.map((term) => matchers.some((match) => match([term]) > 0));
+    // A general section, such as "Paging", does not name everything to which it applies.
+    if (scores.includes(0) && !(name.length > 0 && name.every((term) => words.includes(term)))) return 0;
     const coverage = (3 * matched.filter(Boolean).length) / (name.length || 1) + (matched[0] ? 1 : 0);
     const isField = /[^a-z]/.test(query) && names.split(" ").includes(query);
     const isPath = query.startsWith("/") && title.endsWith(` ${query}`);
     const exactness = title === query || isPath ? 40 : title.toLowerCase() === query.toLowerCase() || isField ? 8 : 0;
-    return (scores.reduce((sum, score) => sum + score, 0) / scores.length + coverage + exactness) * weight;
+    return (scores.reduce((sum, score) => sum + score, 0) / scores.length + coverage + exactness) * weight * (scores.includes(0) ? 0.8 : 1);
   };
   const scored = entries.map((entry) => ({ ...entry, score: scoreOf(entry) }));
   return scored.filter(({ score }) => score > 0).sort((left, right) => right.score - left.score);

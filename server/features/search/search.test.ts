@@ -2,6 +2,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { SearchPage } from "../../../generated/gateway/types.ts";
 import { storeSession } from "../../agents/acp/session/agent-memory.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
@@ -93,6 +94,20 @@ test("guidance is found, and so is the text of turns that were stopped or have f
   }
   const snippets = (await search("marker")).items.map(({ snippet }) => bracketed(snippet));
   expect(snippets).toEqual(["[marker] failed", "[marker] guidance", "[marker] stopped", "[marker] guidance"]);
+});
+
+test("the error of a turn is found, and so is every part of a long answer, as one result", async () => {
+  const agents = new ScriptedAgents();
+  const { client, search } = await startSearchedGateway({ catalogue: agents.catalogue });
+  const sessionId = await client.createSession("scripted", { name: "Talk" });
+  await client.join(sessionId);
+  const { turnId = "" } = await client.request({ type: "run_turn", sessionId, text: "go" }, "ack");
+  const filler = "x ".repeat(LIMITS.searchTextLength / 2 - 4);
+  (await agents.next()).output.text(`${filler}quokka wombat ${filler}quokka numbat`);
+  agents.crash();
+  const { message } = (await client.turnEnd(turnId)) as { message: string };
+  for (const query of [`"${message.replaceAll('"', "")}"`, '"quokka wombat"', "numbat", "quokka"])
+    expect((await search(query, { type: "message" })).items, query).toMatchObject([{ turnId, role: "agent" }]);
 });
 
 test("forks share their messages, rewinds and deletions remove them, and deleted words leave the index file", async () => {

@@ -77,10 +77,16 @@ export class ScrollControl {
   }
 
   /** Scrolls to an element, and stays there. */
-  show(element: Element): void {
+  show(element: Element, place?: Range): void {
     this.#sought = null;
     this.#setFollowing(false);
     element.scrollIntoView({ block: "start" });
+    // A range cannot scroll itself into view, and may be in an output that scrolls too.
+    for (let frame = place?.startContainer.parentElement; place && frame && this.#log.contains(frame); frame = frame.parentElement) {
+      const [inner, outer] = [place.getBoundingClientRect(), frame.getBoundingClientRect()];
+      if (inner.top < outer.top || inner.bottom > outer.bottom) frame.scrollTop += inner.top - outer.top - outer.height / 3;
+      if (inner.right > outer.right) frame.scrollLeft += inner.left - outer.left - outer.width / 3;
+    }
     this.#note(true);
   }
 

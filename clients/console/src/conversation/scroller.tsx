@@ -3,9 +3,9 @@ import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { messageOf } from "../page/drafts.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { revealCall } from "./folds.ts";
 import type { ReadingPlace } from "./reading-place.ts";
 import { ScrollControl, type ScrollListeners } from "./scroll-control.ts";
+import { showMatch } from "./show-match.ts";
 
 interface ScrollerProps extends Partial<Pick<ScrollListeners, "onStart" | "onFollow">> {
   /** Session whose messages move the log to its end, and for which the place is kept. Absent for other logs. */
@@ -13,8 +13,8 @@ interface ScrollerProps extends Partial<Pick<ScrollListeners, "onStart" | "onFol
   readonly label: string;
   /** ID of the heading of a turn to move to; null to stay. */
   readonly shown: string | null;
-  /** Words of a tool call in that turn, which is then opened and shown. */
-  readonly sought?: string | null;
+  /** Query of the page, which can have the words of a search result in that turn. */
+  readonly sought?: string;
   readonly children: ComponentChildren;
 }
 
@@ -49,9 +49,12 @@ export function Scroller(props: ScrollerProps): JSX.Element {
     if (heading === null) return;
     heading.closest("details")?.setAttribute("open", "");
     const turn = heading.parentElement ?? heading;
-    const call = sought ? revealCall(turn, sought) : null;
-    control.current?.show(call ?? turn);
-    (call?.querySelector("summary") ?? heading).focus({ preventScroll: true });
+    control.current?.show(turn);
+    heading.focus({ preventScroll: true });
+    const query = new URLSearchParams(sought);
+    const wordsOf = (name: string) => query.get(name)?.match(/\S+/g) ?? [];
+    const [words, context] = [wordsOf("match"), wordsOf("near")];
+    return words.length === 0 ? undefined : showMatch(turn, { words, context }, (place) => control.current?.show(turn, place));
   }, [shown, sought]);
 
   return (

@@ -173,7 +173,7 @@ function Content({ route, opened, view, showsChanges }: ContentProps): JSX.Eleme
       sessionId={sessionId}
       label="Conversation"
       shown={shown}
-      sought={new URLSearchParams(location.search).get("call")}
+      sought={location.search}
       onStart={(isMovedUp) => {
         // If what was loaded is folded, the person is still at the start, and decides whether to continue.
         const isFolded = document.querySelector(".turn")?.querySelector(".earlier-parts") != null;

@@ -32,6 +32,9 @@ export const ICONS: Readonly<Record<SearchType, IconName>> = {
 /** Age from which a time is shown with its year, in ms. */
 const OLD_MS = 300 * 24 * 60 * 60 * 1000;
 
+/** Maximum number of the matched words in the address of a result, and of those beside them. */
+const MAX_WORDS = 8;
+
 /** Returns a text that identifies a result. A prompt and its attachments have the same `seq`. */
 export function hitKey({ type, subject, seq, snippet }: SearchHit): string {
   return `${type} ${subject} ${seq} ${snippet.map(({ text }) => text).join("")}`;
@@ -48,9 +51,15 @@ export function hitRoute({ type, subject, title, turnId, activity, snippet }: Se
   if (type === "setting") return { page: "settings" };
   // A user has saved the file between turns.
   if (activity === "file_change" && turnId === undefined) return { page: "changes", sessionId: id };
-  const call = [...new Set(snippet.flatMap(({ text, marked }) => (marked ? [text] : [])))].join(" ");
-  const sought = activity === "tool_call" || activity === "file_change" ? { query: `?${new URLSearchParams({ call })}` } : {};
-  return { page: "conversation", sessionId: id, ...(turnId === undefined ? {} : { turnId, ...sought }) };
+  return { page: "conversation", sessionId: id, ...(turnId === undefined ? {} : { turnId, query: matchQuery(snippet) }) };
+}
+
+/** Returns the query by which a conversation finds the place of a snippet. */
+function matchQuery(snippet: readonly MarkedText[]): string {
+  const words = snippet.flatMap(({ text, marked }) => (marked ? text : []));
+  const context = snippet.flatMap(({ text, marked }) => (marked ? [] : (text.match(/[\p{L}\p{N}]{3,20}/gu) ?? [])));
+  const joined = (all: string[]) => [...new Set(all)].slice(0, MAX_WORDS).join(" ");
+  return words.length === 0 ? "" : `?${new URLSearchParams({ match: joined(words), near: joined(context) })}`;
 }
 
 /** Name, origin and matching text of a result. */

@@ -6353,7 +6353,7 @@ export class SearchRest {
 
   /**
    * Searches everything in the tenant that the caller may read. Names rank before texts, whole words before parts of words, and new
-   * results before old ones. A message that forks share is returned once. Of a text, the first `searchTextLength` characters are
+   * results before old ones. A message that forks share is returned once. Of a file, the first `searchTextLength` characters are
    * searched. Later pages omit the results of earlier ones, and messages, sessions, files and entries that are newer than the first page.
    *
    * Requires `session:read`. `GET /api/v1/search`.

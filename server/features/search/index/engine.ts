@@ -6,7 +6,7 @@ import type { Document, StoredDocument } from "./document.ts";
 /* The parts of an index that SQLite and PostgreSQL implement differently. The rest of this folder runs on both. */
 
 /** Raise it with every change of the schema, of the terms or of the documents, so that indexes are rebuilt. */
-const INDEX_VERSION = 8;
+const INDEX_VERSION = 9;
 /** Format of an index. The terms of a text also depend on the version of Unicode that Node has. */
 export const FORMAT = INDEX_VERSION * 10_000 + Math.round(Number.parseFloat(process.versions["unicode"] ?? "0") * 10);
 

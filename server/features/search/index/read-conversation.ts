@@ -9,7 +9,7 @@ import { activityOf } from "./turn-activity.ts";
 import { PART_LENGTH, readTurnPart } from "./turn-parts.ts";
 
 type Message = Pick<Document, "type" | "seq" | "time" | "turnId" | "userId" | "role" | "text"> & { attachments?: readonly Media[] };
-type Row = Omit<Message, "type" | "role"> & { type: string; attached: string | null };
+type Row = Omit<Message, "type" | "role"> & { type: string; attached: string | null; error: string | null };
 
 /** The next part of a conversation. */
 export interface Reading {
@@ -27,12 +27,14 @@ export interface Reading {
 /** Length of the texts, and number of the messages, that are read at a time. */
 const READ_LENGTH = 200_000;
 const READ_MESSAGES = 500;
+/** Length by which the parts of a long message overlap, so that no phrase is cut. */
+const OVERLAP = 1000;
 
 // @reads events, said: the index thread has its own connections to the databases.
 const MESSAGES = `
   SELECT seq, type, json ->> '$.ts' AS time, json ->> '$.turnId' AS turnId, json ->> '$.userId' AS userId,
     coalesce(json ->> '$.text', json ->> '$.content', json ->> '$.finalText', json ->> '$.partialText', '') AS text,
-    json ->> '$.attachments' AS attached
+    json ->> '$.attachments' AS attached, CASE type WHEN 'turn_error' THEN json ->> '$.message' END AS error
   FROM ${CONVERSATION} WHERE seq > ? AND ${HAS_TEXT} ORDER BY seq`;
 /** A rewind removes the end of the conversation, so the messages up to this one are unchanged. */
 const KEPT = "SELECT coalesce(max(seq), 0) FROM said WHERE seq <= ?";
@@ -54,11 +56,11 @@ export function readConversation(session: OpenDatabase, afterSeq: number, savedR
   let { readSeq, resumeSeq } = position;
   let [length, eventLength, hasMore] = [0, 0, false];
   const add = (message: Message) => {
-    messages.push(message);
+    messages.push(...partsOf(message));
     length += message.text.length;
   };
   const rows = session.statement(MESSAGES).iterate(resumeSeq === null ? keptSeq : keptSeq - 1);
-  for (const { attached, ...row } of rows as Iterable<Row>) {
+  for (const { attached, error, ...row } of rows as Iterable<Row>) {
     hasMore = messages.length >= READ_MESSAGES || length > READ_LENGTH || eventLength > PART_LENGTH;
     if (hasMore) break;
     readSeq = row.seq;
@@ -73,10 +75,19 @@ export function readConversation(session: OpenDatabase, afterSeq: number, savedR
     resumeSeq = part.resumeSeq;
     if (resumeSeq !== null) break;
     add({ ...answer, text: answerText(session, row, row.type === "turn_error") });
+    add({ ...answer, text: error ?? "" });
   }
   hasMore ||= resumeSeq !== null;
   const all = [...messages, ...savedFiles(session, keptSeq, hasMore ? readSeq : lastSeq)];
   return { keptSeq, readSeq, resumeSeq, messages: all.filter(({ text }) => text !== ""), hasMore, lastSeq };
+}
+
+/** Splits a message that is too long for one document. The parts have the same `seq`, and so are one result. */
+function partsOf({ attachments, ...message }: Message): Message[] {
+  const parts: Message[] = [{ ...message, text: message.text.slice(0, LIMITS.searchTextLength), ...(attachments && { attachments }) }];
+  for (let start = LIMITS.searchTextLength - OVERLAP; start + OVERLAP < message.text.length; start += LIMITS.searchTextLength - OVERLAP)
+    parts.push({ ...message, text: message.text.slice(start, start + LIMITS.searchTextLength) });
+  return parts;
 }
 
 /** Adds the attachments that are searched with a prompt, and their names. @param json all attachments of its event */

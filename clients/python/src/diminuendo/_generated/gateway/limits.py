@@ -530,7 +530,7 @@ SEARCH_MATCHES: Final = 1000
 """Maximum number of matches that a search ranks and counts. In matches."""
 
 SEARCH_TEXT_LENGTH: Final = 100000
-"""Length of the first part of a message or file that is searched. In characters."""
+"""Length of the first part of a file that is searched. A longer message is searched in parts of this length. In characters."""
 
 SEARCH_OUTPUT_LENGTH: Final = 2000
 """Length of the output of a tool call that is searched, beside problems: of a longer one, the last, first and most unusual lines. In characters."""
