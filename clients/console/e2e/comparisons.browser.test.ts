@@ -63,6 +63,11 @@ test("a developer sees without a diff which of three attempts missed an edge cas
   await dialog.getByText("a quantity of zero is free").waitFor();
   await page.keyboard.press("Escape");
 
+  const comparison = page.url();
+  await page.goto(gateway.url);
+  await page.locator(".landings").waitFor({ state: "attached" });
+  expect(await page.getByRole("button", { name: "Land several" }).count()).toBe(0);
+  await page.goto(comparison);
   await page.getByRole("link", { name: "Compare changes" }).click();
   await page.locator(".split .diff-cell.added", { hasText: "quantity || 1" }).waitFor();
   await page.getByRole("link", { name: "3 attempts · ready to compare" }).click();

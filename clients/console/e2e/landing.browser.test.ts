@@ -38,11 +38,13 @@ test("several sessions land despite a failure, and a held one notifies and conti
   await page.goto(gateway.url);
   await page.getByRole("button", { name: "Land several sessions" }).click();
   for (const index of [0, 1, 2]) await dialog.getByRole("checkbox").nth(index).check();
+  await dialog.getByText("notes.txt", { exact: true }).waitFor();
   await post("/turns", { sessionId: undone, text: "git checkout notes.txt" });
   await page.evaluate(() => Object.defineProperty(document, "hidden", { value: true, configurable: true }));
   await nextNotification(page, () => button("Approve and land").click());
   await page.evaluate(() => Reflect.deleteProperty(document, "hidden"));
-  await dialog.getByText("The session has no changes to land.").waitFor();
+  await dialog.getByRole("alert").getByText("since they were reviewed").waitFor();
+  await dialog.getByText("0 files").waitFor();
   await page.keyboard.press("Escape");
   await page.getByRole("heading", { name: "1 of 2 landed. 1 is held." }).waitFor();
   await page.getByText("The landing is held.").waitFor();

@@ -10,6 +10,7 @@ import { mayChange } from "../gateway/may-change.ts";
 import { rest } from "../gateway/rest.ts";
 import { clockTime } from "../page/format.ts";
 import { open, route } from "../page/router.ts";
+import { LeftBehind } from "../review/approval.tsx";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
@@ -80,6 +81,7 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
         {isOpenLanding(landing) && may("session:write") && <Button onClick={() => run(() => rest.landings.stop(key))}>Stop</Button>}
         {!isOpenLanding(landing) && <Button onClick={() => dismissed.set(landing.id, true)}>Dismiss</Button>}
       </div>
+      {held && <LeftBehind sessionId={session.id} />}
       {checks && <p class="soft landing-place">{checks}</p>}
       {details && <QueueLine landing={details} />}
       {details?.findings && <LandingFindings landing={details} />}

@@ -42,7 +42,8 @@ export function LandingQueues(): JSX.Element {
   const queues = Map.groupBy(queued, ({ repositoryId, base }) => `${repositoryId} ${base}`);
   const own = landings.filter(isOwn);
   const ended = own.filter((landing) => !isOpenLanding(landing));
-  const idle = groups.value.recent.map(({ session }) => session).reverse();
+  // Rival attempts do the same work, so only the kept one is offered.
+  const idle = groups.value.recent.flatMap(({ session }) => (groups.value.attempts.has(session.id) ? [] : session)).reverse();
   const offers = [...Map.groupBy(idle.filter(hasWorkToLand), ({ source }) => source?.repositoryId)].filter(([, all]) => all.length > 1);
   if (value === null && problem === null) return <Skeleton />;
   return (

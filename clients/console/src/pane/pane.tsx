@@ -39,6 +39,8 @@ export function Pane({ session, view, pane: { isOpen, isCovering, visited }, cha
   mounted.add(current);
   for (const { page } of docked) mounted.add(page);
   const routeOf = ({ page }: PaneTab) => visited.find((route) => route.page === page) ?? ({ page, sessionId } as PaneRoute);
+  // A new route makes the tab Changes read the files again.
+  const linkTo = (tab: PaneTab) => (tab.page === "changes" ? { ...routeOf(tab) } : routeOf(tab));
   const move = (tab: PaneTab) => {
     const others = dock.current.value.filter((page) => page !== tab.page);
     dock.set(docked.includes(tab) ? others : [...others, tab.page]);
@@ -55,7 +57,7 @@ export function Pane({ session, view, pane: { isOpen, isCovering, visited }, cha
       <div class="pane-bar">
         <nav class="tabs" aria-label="Tabs of the workspace">
           {above.map((tab) => (
-            <Link key={tab.page} to={routeOf(tab)} aria-current={tab.page === current ? "page" : undefined}>
+            <Link key={tab.page} to={linkTo(tab)} aria-current={tab.page === current ? "page" : undefined}>
               <Drawing node={tab.icon} size={14} />
               {tab.name}
               {tab.page === "changes" && changes > 0 && ` ${changes}`}

@@ -2,9 +2,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { type ChangedFile, type ChangedFilePage, GatewayError } from "#sdk";
 import { Counts } from "../content/counts.tsx";
-import { visibleText } from "../content/visible-text.tsx";
 import { mayChange } from "../gateway/may-change.ts";
-import { remembered } from "../gateway/remembered.ts";
 import { rewinding } from "../gateway/rewinding.ts";
 import { dismissed, shownFiles, testCommand, useLanding } from "../landings/landing-state.ts";
 import { SessionTests } from "../landings/session-tests.tsx";
@@ -17,6 +15,8 @@ import { Failure } from "../ui/failure.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { MenuItem } from "../ui/menu.tsx";
 import { Skeleton } from "../ui/status.tsx";
+import { allLooks, Remarks } from "./approval.tsx";
+import { branchOf } from "./branch/branch-state.ts";
 import { OtherComments } from "./comments/comment-card.tsx";
 import { AlsoPublished, CommitList } from "./delivery/also-published.tsx";
 import { UnreviewedPatch } from "./delivery/run-status.tsx";
@@ -27,18 +27,13 @@ import { LastDiscard } from "./discarding/discard.tsx";
 import { ReviewButton } from "./findings/review-button.tsx";
 import { ReviewCard, useReviews } from "./findings/review-card.tsx";
 import { GitIcon } from "./git-icons.tsx";
-import { type Looks, lookBefore, withLook } from "./last-look.ts";
+import { lookBefore, withLook } from "./last-look.ts";
 import { openThreads } from "./pull-request/feedback.ts";
 import { PullRequestCard } from "./pull-request.tsx";
 import { type Scope, useChanges } from "./use-changes.ts";
 
-const SKIP_REASONS = { size: "too large", repository: "nested repository", submodule: "uncommitted changes in a submodule" };
-
 /** Number of characters of a prompt that name its turn. */
 const PROMPT_LENGTH = 60;
-
-/** The looks of the person at each session. */
-const allLooks = remembered("looks", (value): value is Looks => typeof Object(value).latest?.checkpoint === "string");
 
 interface GitChangesProps extends TabProps {
   /** Draws the tab if the workspace turns out to be no git repository. */
@@ -52,7 +47,9 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
   const { value: landing, ...landingLoad } = useLanding(session, session.landing?.state !== "stopped");
   const awaitsApproval = landing?.state === "held" && !landing.isTaskDue;
   // Nobody has read any of the work that is approved in advance, so all of it is shown.
-  const approved = awaitsApproval && !landing.isApprovedInAdvance ? landing.approvedCheckpoint : undefined;
+  // So is an open conflict, of which the changes since the approval have only the labels of the markers.
+  const hasMarkers = branchOf(sessionId).state.value?.operation?.hasMarkers;
+  const approved = awaitsApproval && !landing.isApprovedInAdvance && !hasMarkers ? landing.approvedCheckpoint : undefined;
   useEffect(() => setWanted(approved === undefined ? "branch" : "unread"), [approved]);
   const isOfApproval = wanted === "approval" || wanted === "unread";
   const turnId = "turnId" in route ? route.turnId : undefined;
@@ -112,10 +109,11 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
       <select
         class="agent-choice"
         aria-label="Which changes"
+        title={scope === "branch" && base !== undefined ? `All changes against ${base}` : undefined}
         value={showsUnread ? "unread" : isSince ? (isOfApproval ? "approval" : wanted) : scope}
         onChange={({ currentTarget }) => choose(currentTarget.value)}
       >
-        <option value="branch">{base === undefined ? "All changes" : `All changes against ${base}`}</option>
+        <option value="branch">All changes</option>
         {unread !== undefined && <option value="unread">New code of the repair</option>}
         {approved !== undefined && <option value="approval">Since the approval</option>}
         <option value="since" disabled={lastLook === undefined}>
@@ -236,27 +234,6 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
       </div>
       {(shown ?? problem) !== null && <OtherComments sessionId={sessionId} listed={shown?.items ?? []} />}
     </ChangesFrame>
-  );
-}
-
-/** The reasons why the changes may be outdated or incomplete. */
-function Remarks({ changes: { warning, skipped } }: { changes: ChangedFilePage }): JSX.Element {
-  return (
-    <>
-      {warning !== undefined && <p class="warning">{visibleText(warning)}</p>}
-      {skipped !== undefined && (
-        <div class="warning">
-          These paths are not part of the changes:
-          <ul class="paths">
-            {skipped.map(({ path, reason, unreadable }) => (
-              <li key={path}>
-                <code>{visibleText(path)}</code> ({unreadable ? "unreadable" : SKIP_REASONS[reason]})
-              </li>
-            ))}
-          </ul>
-        </div>
-      )}
-    </>
   );
 }
 

@@ -3,7 +3,8 @@ import type { ChangedFilePage, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { branchReading } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
-import { useReloads, useWindowFocus } from "../page/reloading.ts";
+import { useOtherWriters } from "../gateway/use-other-writers.ts";
+import { useReloads } from "../page/reloading.ts";
 import type { Loaded } from "../ui/use-loaded.ts";
 import { branchOf, lastChangeOf } from "./branch/branch-state.ts";
 
@@ -113,7 +114,7 @@ export function useChanges(session: Session, view: SessionView, scope: Scope, ig
   const [reloads, reload] = useReloads(loaded.problem !== null);
   const known = useRef<Review | null>(null);
   const running = useRef<Promise<unknown>>(Promise.resolve());
-  useWindowFocus(reload);
+  useOtherWriters(sessionId, reload);
   const turns = `${view.turns.length} ${view.activeTurn === null}`;
   const moves = branchOf(sessionId).moves.value;
   const events = [

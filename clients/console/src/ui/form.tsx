@@ -7,11 +7,12 @@ interface FormProps {
   readonly action: string;
   /** Called with the values by the names of the fields, and with all of them if several have one name. A rejection is shown. */
   readonly onSubmit: (values: Readonly<Record<string, string>>, data: FormData) => Promise<void>;
+  readonly isDisabled?: boolean;
   readonly children?: ComponentChildren;
 }
 
 /** A form with one button. It cannot be sent twice at once. */
-export function Form({ action, onSubmit, children }: FormProps): JSX.Element {
+export function Form({ action, onSubmit, isDisabled, children }: FormProps): JSX.Element {
   const { run, isBusy, problem } = useAction();
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
@@ -22,7 +23,7 @@ export function Form({ action, onSubmit, children }: FormProps): JSX.Element {
     <form onSubmit={submit}>
       {children}
       <Problem message={problem} />
-      <Button type="submit" variant="primary" size="wide" disabled={isBusy}>
+      <Button type="submit" variant="primary" size="wide" disabled={isBusy || isDisabled}>
         {action}
       </Button>
     </form>

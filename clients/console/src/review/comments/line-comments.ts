@@ -54,8 +54,8 @@ export function writeComment(sessionId: string, id: string, text: string): void 
 }
 
 /** Gives a comment other lines. */
-export function moveComment(sessionId: string, { id, text }: LineComment, anchor: LineAnchor): void {
-  change(sessionId, (comments) => comments.map((comment) => (comment.id === id ? { ...anchor, id, text } : comment)));
+export function moveComment(sessionId: string, { id }: LineComment, anchor: LineAnchor): void {
+  change(sessionId, (comments) => comments.map((comment) => (comment.id === id ? { ...anchor, id, text: comment.text } : comment)));
 }
 
 export function removeComment(sessionId: string, id: string): void {

@@ -15,8 +15,8 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Failure } from "../../ui/failure.tsx";
 import { Checkbox } from "../../ui/form.tsx";
-import { Link } from "../../ui/link.tsx";
 import { useLoaded } from "../../ui/use-loaded.ts";
+import { ChangedSinceReview, LeftBehind, seenTree } from "../approval.tsx";
 import { branchOf, showBranch } from "../branch/branch-state.ts";
 import { shortHash } from "../session-origin.ts";
 import { Progress } from "../step-status.tsx";
@@ -58,7 +58,8 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
   const isLanding = step === "land";
   const way = isLanding ? LIKE[landingWay] : step;
   const lacksTests = isLanding && ways.testCommand === undefined;
-  const [reviewedTree] = useState(view.checkpoint?.tree ?? known.to);
+  const [openedTree] = useState(view.checkpoint?.tree ?? known.to);
+  const reviewedTree = (isLanding && seenTree(sessionId)) || openedTree;
   const [ticked, setTicked] = useState<readonly string[] | undefined>(run?.plan.commit?.paths);
   // These outlast the run, which the next attempt replaces.
   const kept = useRef({
@@ -159,13 +160,9 @@ export function DeliveryDialog({ session, view, way: chosen, ways, changes: know
             : visibleText(effect)}
         </p>
         {kept.commit === undefined && loaded !== null && loaded.uncommitted.to !== reviewedTree && (
-          <p class="warning" role="alert">
-            The files have changed since your review.{" "}
-            <Link to={{ page: "changes", sessionId }} onOpen={onClose}>
-              Review them
-            </Link>
-          </p>
+          <ChangedSinceReview sessionId={sessionId} onOpen={onClose} />
         )}
+        <LeftBehind sessionId={sessionId} />
         {isPublished && !isLanding && run === null && <BaseConflicts sessionId={sessionId} onClose={onClose} />}
         {isPublished && <AlsoPublished changes={changes} />}
         <fieldset disabled={isRunning}>

@@ -1,8 +1,9 @@
 import { type ComponentChildren, Fragment, type JSX } from "preact";
-import { useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { CommentCard, DetachedComments } from "../comments/comment-card.tsx";
 import { type LineComment, quoteOf } from "../comments/comment-prompt.ts";
-import { type DiffLine, type DiffRow, diffRows, findCommentedLines, hunkStarts, onSide } from "./diff-lines.ts";
+import { moveComment } from "../comments/line-comments.ts";
+import { anchorOf, type DiffLine, type DiffRow, diffRows, findCommentedLines, hunkStarts, onSide } from "./diff-lines.ts";
 import { GapRow, Row } from "./diff-row.tsx";
 import { useColours } from "./use-colours.ts";
 import { useIsInSight } from "./use-in-sight.ts";
@@ -43,6 +44,13 @@ export function DiffView({ sessionId, path, lines, isSplit, mayComment, comments
   const colours = useColours(path, lines);
   const [revealed, setRevealed] = useState<ReadonlySet<number>>(new Set());
   const commented = new Map(comments.map((comment) => [comment, findCommentedLines(comment, lines)]));
+  // A comment is sent with the numbers at which it is shown.
+  useEffect(() => {
+    for (const [comment, own] of commented) {
+      const anchor = anchorOf(path, own);
+      if (own.length > 0 && anchor.line !== comment.line) moveComment(sessionId, comment, anchor);
+    }
+  }, [lines]);
   const { selected, handlers } = useLineSelection({ sessionId, path, lines, isSplit, commented });
   const ranges = [...commented.values()].filter(({ length }) => length > 1).flat();
   const marked = new Set([...selected, ...ranges]);
