@@ -49,7 +49,7 @@ test("a colleague joins by the link that an owner hands on, gets another role, a
   await page.getByRole("button", { name: "Remove grace@example.com" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Remove" }).click();
   await joining.page.getByText(/^You are no longer a member of this tenant\./).waitFor();
-  await expect.poll(() => controls.count()).toBe(0);
+  await expect.poll(() => joining.page.getByText("/hello Ada").or(controls).count()).toBe(0);
   await expect.poll(() => page.getByText("grace@example.com").count()).toBe(0);
   await page.goto(joining.page.url());
   await page.locator(".prompt").getByText("Grace", { exact: true }).waitFor();

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { LazySessionPage } from "./conversation/lazy-session-page.tsx";
-import { closedBy, connection, suspension } from "./gateway/client.ts";
+import { closedBy, connection, hasLostAccess, suspension } from "./gateway/client.ts";
 import { groups, sessions } from "./gateway/sessions.ts";
 import { isEntering, signInRequest } from "./gateway/sign-in/token.ts";
 import { Home } from "./home/home.tsx";
@@ -85,7 +85,7 @@ export function App(): JSX.Element {
             </Button>
           </p>
         )}
-        <Page />
+        {!hasLostAccess.value && <Page />}
       </main>
       <div class="unseen" role="status" aria-atomic="false">
         {announcements.value.map(({ id, message }) => (

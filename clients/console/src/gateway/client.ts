@@ -1,5 +1,5 @@
 import { computed, signal } from "@preact/signals";
-import { DiminuendoClient, type Identity, type Permission, type StateChange } from "#sdk";
+import { CLOSE_CODES, DiminuendoClient, type Identity, type Permission, type StateChange } from "#sdk";
 import { parseExact } from "../../../../packages/text-files/exact-json.ts";
 import { recoveries } from "../page/reloading.ts";
 import { ROOT, SIGN_IN } from "../page/root.ts";
@@ -16,6 +16,8 @@ export { OPTIONS as connectionOptions };
 export const connection = signal<"connecting" | "open" | "lost" | "closed">("connecting");
 /** The error that closed the connection permanently, such as another version of the protocol. */
 export const closedBy = signal<Error | null>(null);
+/** Whether the person's access has ended while the page was open. The page then shows nothing of the tenant. */
+export const hasLostAccess = signal(false);
 /** Message of the gateway while the tenant is suspended; otherwise null. */
 export const suspension = signal<string | null>(null);
 /** The signed-in person. Null until the first connection. */
@@ -72,6 +74,7 @@ function closed({ error }: StateChange): void {
   } else {
     // The message of a closed socket also has its close code, which means nothing to people.
     closedBy.value = error !== null && "reason" in error && error.reason ? new Error(String(error.reason), { cause: error }) : error;
+    hasLostAccess.value = Object(error).closeCode === CLOSE_CODES.FORBIDDEN;
     connection.value = "closed";
   }
 }

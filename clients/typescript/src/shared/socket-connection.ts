@@ -58,7 +58,7 @@ export abstract class SocketConnection<Received, Options extends SocketOptions> 
       const message = this.isOpen
         ? `The connection was closed (${code}${reason && `: ${reason}`}).`
         : `The gateway cannot be reached (${code}).`;
-      this.closed(Object.assign(new Error(message), { reason }), code, reason);
+      this.closed(Object.assign(new Error(message), { reason, closeCode: code }), code, reason);
     };
     // A close event follows every error. Some implementations throw if no error listener is set.
     socket.onerror = () => undefined;
