@@ -111,10 +111,15 @@ let graphemes: Intl.Segmenter | undefined;
  * between words. Null if the prompt has no text. Pure.
  */
 export function promptTitle(prompt: string): string | null {
+  const line = promptLine(prompt);
+  return line && shortened(line);
+}
+
+/** Like `promptTitle`, but returns the whole line. Pure. */
+export function promptLine(prompt: string): string | null {
   for (const line of prompt.slice(0, SCALARS.Prompt.maxLength).split(/[\n\r\v\f\u0085\u2028\u2029]+/, MAX_SEARCHED_LINES)) {
     const text = SEPARATOR.test(line) ? "" : plainText(line);
-    const title = shortened(text);
-    if (/[\p{L}\p{N}\p{S}]/u.test(title)) return title;
+    if (/[\p{L}\p{N}\p{S}]/u.test(shortened(text))) return text;
   }
   return null;
 }

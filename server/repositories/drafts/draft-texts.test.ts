@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { ChangedFile } from "../../../generated/gateway/types.ts";
+import { promptTitle } from "../../sessions/session-naming.ts";
 import { readableFiles, sharedExcerpt } from "./diff-excerpt.ts";
 import { draftPrompt, parseDraft, plainTexts, type Work } from "./draft-texts.ts";
 import { chooseTemplate, templateText } from "./template.ts";
@@ -20,7 +21,13 @@ const WORK: Work = {
   conversation: [],
 };
 
+/** Returns work whose session is named after its prompt. */
+const askedFor = (text: string): Partial<Work> => ({ name: promptTitle(text) ?? "", conversation: [{ role: "user", text }] });
+const LONG = "Round the total of the cart to whole cents before the tax is added";
+
 test.each<[Partial<Work>, object]>([
+  [askedFor(LONG), { message: LONG }],
+  [askedFor(`${LONG}, so that it equals the sum on the invoice`), { message: LONG }],
   [{}, { message: "Fix the total", title: "Fix the total", body: "- `src/cart.ts` +2 −1" }],
   [{ log: ["feat(cart): add tax", "fix: round", "Release"] }, { message: "fix: the total" }],
   [{ log: ["[SHOP-3] Add tax"] }, { title: "[SHOP-12] Fix the total" }],

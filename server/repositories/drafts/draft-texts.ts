@@ -6,7 +6,7 @@ import { withoutCommands } from "../../core/markdown/without-mentions.ts";
 import { redactSecrets } from "../../core/security/redact-secrets.ts";
 import { inlineMarkdown } from "../../core/util/escaping.ts";
 import { shortened } from "../../core/util/text.ts";
-import { DEFAULT_NAME, promptTitle } from "../../sessions/session-naming.ts";
+import { DEFAULT_NAME, promptLine, promptTitle } from "../../sessions/session-naming.ts";
 
 /* The prompt for a draft, its answer, and the plain texts. All functions are pure. */
 
@@ -106,8 +106,10 @@ export function parseDraft(answer: string): Texts | null {
 /** Derives texts from the name of the session, its commits and its files. */
 export function plainTexts(work: Work): Texts {
   const { name, files, pending, commits, template, conversation } = work;
-  const prompts = conversation.flatMap(({ role, text }) => (role === "user" ? (promptTitle(text) ?? []) : []));
-  const task = styled((name === DEFAULT_NAME ? prompts[0] : name) ?? filesSubject(files), work);
+  const prompts = conversation.flatMap(({ role, text }) => (role === "user" ? (promptLine(text) ?? []) : []));
+  // A name from a prompt is cut in the middle of a sentence.
+  const whole = name === DEFAULT_NAME ? prompts[0] : (prompts.find((line) => promptTitle(line) === name) ?? name);
+  const task = styled(whole ?? filesSubject(files), work);
   const title = pending.length === 0 && commits.length === 1 ? (commits[0] ?? task) : task;
   const message = commits.length === 0 || pending.length === 0 ? title : styled(filesSubject(pending), work);
   const subjects = commits.length > 1 ? commits.map((subject) => `- ${inlineMarkdown(withoutCommands(subject))}`).join("\n") : "";
@@ -123,7 +125,7 @@ function filesSubject(files: readonly ChangedFile[]): string {
 
 /** Cuts a subject after its first sentence, and gives it the prefix that most commits of the repository have. */
 function styled(given: string, { log, branch, conversation }: Work): string {
-  const subject = redactSecrets(given).replace(/(?<=\p{L}{2})[.!?]( \p{Lu}.*)?$/u, "");
+  const subject = fitted(redactSecrets(given).replace(/(?<=\p{L}{2})[.!?]( \p{Lu}.*)?$/u, ""));
   const isUsual = (pattern: RegExp) => 2 * log.filter((message) => pattern.test(message)).length > log.length;
   if (isUsual(CONVENTIONAL) && !CONVENTIONAL.test(subject)) {
     const type = /^(fix|repair|correct)\b/i.test(subject) ? "fix" : /^(add|implement|support|create)\b/i.test(subject) ? "feat" : "chore";
@@ -134,6 +136,18 @@ function styled(given: string, { log, branch, conversation }: Work): string {
   const mentioned = [branch, ...conversation.flatMap(({ role, text }) => (role === "user" ? text : []))].join("\n");
   const number = new RegExp(`\\b${start.replace("[", "")}(\\d+)`, "i").exec(mentioned)?.[1];
   return number === undefined ? subject : `${start}${number}${end}${subject}`;
+}
+
+/** Cuts a subject to 72 characters: at the end of a clause if possible, or else of a word. */
+function fitted(subject: string): string {
+  const ends = [
+    /^.{0,72}$/u,
+    /^.{20,72}(?=[,;:] )/u,
+    /^.{20,72}(?= (?:and|but|so|because|when|which|while) )/u,
+    /^.{20,72}(?= )/u,
+    /^.{72}/u,
+  ];
+  return (ends.map((end) => end.exec(subject)?.[0]).find(Boolean) ?? subject).replace(/…$/, "");
 }
 
 /** Makes texts valid for a commit and a pull request. The message and the title can quote strangers, so they command nothing. */
