@@ -1451,7 +1451,8 @@ func (s *ComparisonsService) Retest(ctx context.Context, comparisonID string, op
 	return fetch[*Comparison](ctx, s.client, &call{route: "POST /api/v1/comparisons/{comparisonId}/retest", path: []any{comparisonID}, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
-// Keep keeps an attempt. The sessions of the other attempts are archived.
+// Keep keeps an attempt. Its session gets the name of the comparison, unless somebody has renamed it. The sessions of the other attempts are
+// archived, and so is the original session if it has no turns and no changes.
 //
 // `POST /api/v1/comparisons/{comparisonId}/keep`. Requires `session:archive` and `session:write`.
 func (s *ComparisonsService) Keep(ctx context.Context, comparisonID string, body AttemptReference, options ...CallOption) (*Comparison, error) {

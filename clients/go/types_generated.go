@@ -8838,8 +8838,8 @@ type RetentionPolicy struct {
 	DeleteAfterDays *int64 `json:"deleteAfterDays,omitzero"`
 }
 
-// RetentionPreview: Effects that a retention policy would have now. The counts include private sessions. For an automation with more sessions than are
-// listed, they may include some that stay because a person has continued them.
+// RetentionPreview: Effects that a retention policy would have now. The counts include private sessions. For an automation with more than 20 such sessions,
+// the counts and the list may include some that stay because a person has continued them.
 type RetentionPreview struct {
 	// Policy that was previewed.
 	Policy RetentionPolicy `json:"policy"`
@@ -8851,7 +8851,7 @@ type RetentionPreview struct {
 	DeleteCount int64 `json:"deleteCount"`
 	// Number of sessions that are old enough, but stay because an agent, a queued turn or an automation needs them.
 	KeptCount int64 `json:"keptCount"`
-	// Up to 20 of the sessions that would be archived or deleted and that the caller can see, the longest unused first.
+	// Up to 1,000 of the sessions that would be archived or deleted and that the caller can see, the longest unused first.
 	Sessions []ExpiredSession `json:"sessions" zero:"[]"`
 }
 
@@ -11531,6 +11531,8 @@ type RecordedRun struct {
 	Answer *string `json:"answer,omitzero"`
 	// Whether the agent has answered that there is nothing to report.
 	NothingToReport *bool `json:"nothingToReport,omitzero"`
+	// Whether the run is `cancelled` because a step was rejected.
+	Rejected *bool `json:"rejected,omitzero"`
 	// The result at GitHub. Absent unless the run has succeeded and its automation posts there.
 	Github *GithubPost `json:"github,omitzero"`
 	// Start time. Absent if the run has not started.
@@ -11567,6 +11569,9 @@ type RecordedStep struct {
 	SessionID *string `json:"sessionId,omitzero"`
 	// Turn of the agent. Absent before it was accepted.
 	TurnID *string `json:"turnId,omitzero"`
+	// Answer of the agent, while the step after it waits for a decision. Absent if the caller lacks `session:read`, or cannot see a session of
+	// the run.
+	Answer *string `json:"answer,omitzero"`
 	// Question to the person who decides. Absent before the step has started, and if the caller cannot see a session of the run.
 	Question *string `json:"question,omitzero"`
 	// Comment of the person who has decided. Absent if there is none.

@@ -4783,7 +4783,10 @@ export interface ComparisonsOperations<Call> {
   /** Compares the attempts again. Uses their present files and the repository's present test command. */
   readonly retest: (input: ComparisonsRetestInput, call: Call) => Promise<ComparisonsRetestResult>;
 
-  /** Keeps an attempt. The sessions of the other attempts are archived. */
+  /**
+   * Keeps an attempt. Its session gets the name of the comparison, unless somebody has renamed it. The sessions of the other attempts are
+   * archived, and so is the original session if it has no turns and no changes.
+   */
   readonly keep: (input: ComparisonsKeepInput, call: Call) => Promise<ComparisonsKeepResult>;
 
   /** Stops a comparison. Ends the turns of its attempts and its test runs. */

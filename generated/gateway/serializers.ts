@@ -1748,6 +1748,7 @@ export function serializeRecordedRun(value: RecordedRun): string {
   if (value.steps !== undefined) json += ",\"steps\":" + `[${value.steps.map(serializeRecordedStep).join(",")}]`;
   if (value.answer !== undefined) json += ",\"answer\":" + JSON.stringify(value.answer);
   if (value.nothingToReport !== undefined) json += ",\"nothingToReport\":true";
+  if (value.rejected !== undefined) json += ",\"rejected\":true";
   if (value.github !== undefined) json += ",\"github\":" + serializeGithubPost(value.github);
   if (value.startedAt !== undefined) json += ",\"startedAt\":\"" + value.startedAt + "\"";
   if (value.endedAt !== undefined) json += ",\"endedAt\":\"" + value.endedAt + "\"";
@@ -2729,6 +2730,7 @@ export function serializeRecordedStep(value: RecordedStep): string {
   let json = "{\"name\":" + JSON.stringify(value.name) + ",\"type\":\"" + value.type + "\",\"after\":" + (JSON.stringify(value.after) ?? "null") + ",\"status\":\"" + value.status + "\"";
   if (value.sessionId !== undefined) json += ",\"sessionId\":\"" + value.sessionId + "\"";
   if (value.turnId !== undefined) json += ",\"turnId\":\"" + value.turnId + "\"";
+  if (value.answer !== undefined) json += ",\"answer\":" + JSON.stringify(value.answer);
   if (value.question !== undefined) json += ",\"question\":" + JSON.stringify(value.question);
   if (value.comment !== undefined) json += ",\"comment\":" + JSON.stringify(value.comment);
   if (value.decidedBy !== undefined) json += ",\"decidedBy\":" + JSON.stringify(value.decidedBy);

@@ -103,6 +103,9 @@ model RecordedRun {
   /** Whether the agent has answered that there is nothing to report. */
   nothingToReport?: true;
 
+  /** Whether the run is `cancelled` because a step was rejected. */
+  rejected?: true;
+
   /** The result at GitHub. Absent unless the run has succeeded and its automation posts there. */
   github?: GithubPost;
 

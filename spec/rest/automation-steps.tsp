@@ -105,6 +105,12 @@ model RecordedStep {
   /** Turn of the agent. Absent before it was accepted. */
   turnId?: TurnId;
 
+  /**
+   * Answer of the agent, while the step after it waits for a decision. Absent if the caller lacks `session:read`, or cannot see a session of
+   * the run.
+   */
+  answer?: string;
+
   /** Question to the person who decides. Absent before the step has started, and if the caller cannot see a session of the run. */
   question?: string;
 

@@ -492,7 +492,10 @@ interface Comparisons {
   @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.INVALID_STATE)
   retest(@path comparisonId: ComparisonId, ...IdempotentRequest): Comparison | Problem;
 
-  /** Keeps an attempt. The sessions of the other attempts are archived. */
+  /**
+   * Keeps an attempt. Its session gets the name of the comparison, unless somebody has renamed it. The sessions of the other attempts are
+   * archived, and so is the original session if it has no turns and no changes.
+   */
   @post
   @route("/comparisons/{comparisonId}/keep")
   @permission(Permission.sessionArchive, Permission.sessionWrite)

@@ -52,8 +52,8 @@ model ExpiredSession {
 }
 
 /**
- * Effects that a retention policy would have now. The counts include private sessions. For an automation with more sessions than are
- * listed, they may include some that stay because a person has continued them.
+ * Effects that a retention policy would have now. The counts include private sessions. For an automation with more than 20 such sessions,
+ * the counts and the list may include some that stay because a person has continued them.
  */
 model RetentionPreview {
   /** Policy that was previewed. */
@@ -71,7 +71,7 @@ model RetentionPreview {
   /** Number of sessions that are old enough, but stay because an agent, a queued turn or an automation needs them. */
   keptCount: Count;
 
-  /** Up to 20 of the sessions that would be archived or deleted and that the caller can see, the longest unused first. */
+  /** Up to 1,000 of the sessions that would be archived or deleted and that the caller can see, the longest unused first. */
   sessions: ExpiredSession[];
 }
 

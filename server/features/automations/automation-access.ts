@@ -1,7 +1,7 @@
 import type { AutomationPolicy, Permission, RecordedRun, RetentionPolicy } from "../../../generated/gateway/types.ts";
 import { requirePermission, requirePermissionOrOwn } from "../../core/request/authorize.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import type { Membership, Person } from "../../core/request/membership.ts";
+import type { Membership } from "../../core/request/membership.ts";
 import { found } from "../../core/request/resource.ts";
 import { withoutPrivate } from "../../core/storage/session-visibility.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -56,17 +56,33 @@ const SESSIONS_OF_RUNS = `
   UNION ALL SELECT run_id, 'sessions/' || session_id FROM automation_steps
     WHERE run_id IN (SELECT value FROM json_each(?)) AND session_id IS NOT NULL`;
 
-/** Returns a function that gives each of some runs as a person sees it: without texts from its sessions if one is hidden from them. */
+const REJECTED_RUNS = `
+  SELECT run_id AS "runId" FROM automation_steps WHERE run_id IN (SELECT value FROM json_each(?)) AND status = 'rejected'`;
+
+/**
+ * Returns a function that gives each of some runs as a person sees it: with its rejection, and without texts from its sessions if one is
+ * hidden from them.
+ */
 export async function runsSeenBy(
   storage: Pick<Storage, "query">,
-  { tenantId, userId }: Person,
+  membership: Membership,
   runs: readonly Pick<StoredRun, "id">[],
 ): Promise<(run: RecordedRun) => RecordedRun> {
+  const { tenantId, userId } = membership;
   const ids = JSON.stringify(runs.map(({ id }) => id));
   const all = await storage.query<{ runId: string; subject: string }>({ kind: "registry", tenantId }, SESSIONS_OF_RUNS, [ids, ids]);
   const seen = new Set(await withoutPrivate(storage, tenantId, all, userId));
   const hidden = new Set(all.filter((session) => !seen.has(session)).map(({ runId }) => runId));
-  return (run) => (hidden.has(run.id) ? withoutTexts(run) : run);
+  const rejected = await storage.query<{ runId: string }>({ kind: "registry", tenantId }, REJECTED_RUNS, [ids]);
+  return (run) => {
+    const shown = hidden.has(run.id) || !membership.may("session:read") ? withoutStepAnswers(run) : run;
+    const isRejected = run.status === "cancelled" && rejected.some(({ runId }) => runId === run.id);
+    return { ...(hidden.has(run.id) ? withoutTexts(shown) : shown), ...(isRejected && { rejected: true }) };
+  };
+}
+
+function withoutStepAnswers({ steps, ...run }: RecordedRun): RecordedRun {
+  return { ...run, ...(steps && { steps: steps.map(({ answer: _answer, ...step }) => step) }) };
 }
 
 /** Questions can quote the answers of earlier steps, and errors the output of an agent. */

@@ -51,10 +51,15 @@ export function toRun(run: StoredRun, steps?: readonly StoredStep[]): RecordedRu
 
 /** Converts the steps of a run to the representation sent to clients. */
 function toSteps(steps: readonly AutomationStep[], stored: readonly StoredStep[]): RecordedStep[] {
-  return steps.map(({ name, type }, place) => ({
-    ...{ name, type, after: [...stepsBefore(steps, place)], status: "pending" },
-    ...toStepFields(stored.find((step) => step.place === place)),
-  }));
+  const awaited = stored.flatMap(({ status, place }) => (status === "waiting" ? stepsBefore(steps, place) : []));
+  return steps.map(({ name, type }, place) => {
+    const step = stored.find((each) => each.place === place);
+    return {
+      ...{ name, type, after: [...stepsBefore(steps, place)], status: "pending" },
+      ...toStepFields(step),
+      ...(step?.answer && awaited.includes(name) && { answer: step.answer }),
+    };
+  });
 }
 
 function toStepFields(step: StoredStep | undefined): Partial<RecordedStep> {

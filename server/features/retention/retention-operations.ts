@@ -11,7 +11,9 @@ import { expiryOf, isOfAutomation } from "./expiry.ts";
 import { readGroups, readTenantPolicy } from "./retention-store.ts";
 import type { RetentionOptions } from "./retention-sweep.ts";
 
-const MAX_LISTED = 20;
+const MAX_LISTED = 1000;
+/** Number of the listed sessions of an automation that are checked for turns of people. */
+const MAX_CHECKED = 20;
 
 /** Previews of retention policies. */
 export class RetentionOperations implements rest.RetentionOperations<Call> {
@@ -41,7 +43,7 @@ export class RetentionOperations implements rest.RetentionOperations<Call> {
       if (expiry === null || (automation !== null && !isOfAutomation(group, automation))) continue;
       const room = MAX_LISTED - body.sessions.length;
       // This check loads the session, which would take too long for all of them.
-      if (automation !== null && room > 0 && (await calls.isContinued(tenantId, group, http.closed))) continue;
+      if (automation !== null && body.sessions.length < MAX_CHECKED && (await calls.isContinued(tenantId, group, http.closed))) continue;
       const { action, sessions } = expiry;
       body[group.isNeeded ? "keptCount" : (`${action}Count` as const)] += sessions.length;
       if (group.isNeeded) continue;

@@ -150,3 +150,10 @@ test("a policy needs the permissions for its effects and valid fields, and outla
   expect(await tenant.ok("bob", patch, { name: "Other", policy: {} })).toMatchObject({ retention });
   expect(await tenant.ok("bob", patch, { retention: null })).not.toHaveProperty("retention");
 });
+
+test("a preview names all of 27 sessions", async () => {
+  const { tenant, sweepOn } = await start();
+  for (let count = 0; count < 27; count++) await tenant.ok("eve", "POST sessions", { agentType: "echo" });
+  await sweepOn(10);
+  expect((await tenant.ok("ada", PREVIEW, { policy: { deleteAfterDays: 5 } })).sessions).toHaveLength(27);
+});

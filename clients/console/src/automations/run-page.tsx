@@ -7,6 +7,7 @@ import { Markdown } from "../content/markdown/markdown.tsx";
 import { may } from "../gateway/client.ts";
 import { nameInSentence } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
+import { sessions } from "../gateway/sessions.ts";
 import { announce } from "../page/announce.ts";
 import { clockTime, duration } from "../page/format.ts";
 import { open, route } from "../page/router.ts";
@@ -20,7 +21,7 @@ import { Dot, Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { GithubOutcome } from "./github-outcome.tsx";
 import { CancelRunButton, RetryRunButton } from "./run-buttons.tsx";
-import { RunState } from "./run-state.tsx";
+import { ASKING, RunState } from "./run-state.tsx";
 import { isOpen, useRunChanges } from "./use-run-changes.ts";
 
 const STEP_STATUSES: Record<StepStatus, string> = {
@@ -118,9 +119,10 @@ const DOTS = {
 } as const;
 
 function StepItem({ step, runId, onChanged }: { step: RecordedStep; runId: string; onChanged: () => void }): JSX.Element {
-  const { name, type, status, question, sessionId, error, comment, startedAt, endedAt, cost } = step;
+  const { name, type, status, answer, question, sessionId, error, comment, startedAt, endedAt, cost } = step;
+  const isAsking = status === "running" && Boolean(sessions.value?.get(sessionId ?? "")?.pendingCount);
   const facts = [
-    stepStateText(step),
+    isAsking ? ASKING : stepStateText(step),
     ...(type === "agent" && startedAt !== undefined && endedAt !== undefined
       ? [duration(Date.parse(endedAt) - Date.parse(startedAt))]
       : []),
@@ -128,17 +130,18 @@ function StepItem({ step, runId, onChanged }: { step: RecordedStep; runId: strin
   ];
   return (
     <li>
-      <Dot state={DOTS[status]} />
+      <Dot state={DOTS[isAsking ? "waiting" : status]} />
       <div>
         <header>
           <strong>{name}</strong>
-          <span class={status === "waiting" ? "needs-you" : "soft"}>{facts.join(" · ")}</span>
+          <span class={status === "waiting" || isAsking ? "needs-you" : "soft"}>{facts.join(" · ")}</span>
           {sessionId !== undefined && may("session:read") && (
             <Link to={{ page: "conversation", sessionId }} aria-label={`Open session: ${name}`}>
               Open session
             </Link>
           )}
         </header>
+        {answer !== undefined && <Markdown text={answer} sessionId={sessionId} />}
         {question !== undefined && (
           <div class={`question ${status === "waiting" ? "" : "decided"}`}>
             <Markdown text={question} />

@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import type { RecordedRun, RunStatus } from "#sdk";
+import { sessions } from "../gateway/sessions.ts";
 import { now } from "../page/clock.ts";
 import { ago } from "../page/format.ts";
 import { Link } from "../ui/link.tsx";
@@ -15,6 +16,9 @@ const STATUSES: Record<RunStatus, string> = {
   skipped: "Skipped",
   missed: "Missed",
 };
+
+/** State of a run or step whose agent has asked a question, or for a permission. */
+export const ASKING = "Waits for an answer";
 
 const DOTS = {
   queued: "working",
@@ -35,8 +39,10 @@ const CLASSES: Readonly<Partial<Record<RunStatus, string>>> = {
 
 /** Whether a run works, needs somebody, or how it has ended. */
 export function RunState({ run, isLink = false }: { run: RecordedRun; isLink?: boolean }): JSX.Element {
-  const { id: runId, status, nothingToReport, endedAt, startedAt, plannedAt } = run;
-  const name = nothingToReport === true ? "Nothing to report" : STATUSES[status];
+  const { id: runId, nothingToReport, rejected, endedAt, startedAt, plannedAt } = run;
+  const sessionId = askingSession(run);
+  const status = sessionId === undefined ? run.status : "waiting";
+  const name = sessionId !== undefined ? ASKING : nothingToReport ? "Nothing to report" : rejected ? "Rejected" : STATUSES[status];
   const isQuiet = nothingToReport === true || CLASSES[status] === undefined;
   const label = (
     <span class={`run-state ${isQuiet ? "soft" : CLASSES[status]}`}>
@@ -47,10 +53,21 @@ export function RunState({ run, isLink = false }: { run: RecordedRun; isLink?: b
   const time = endedAt ?? startedAt ?? plannedAt;
   return (
     <>
-      {isLink && status === "waiting" ? <Link to={{ page: "automationRun", runId }}>{label}</Link> : label}
+      {isLink && status === "waiting" ? (
+        <Link to={sessionId === undefined ? { page: "automationRun", runId } : { page: "conversation", sessionId }}>{label}</Link>
+      ) : (
+        label
+      )}
       <time class="soft" dateTime={time}>
         {ago(Date.parse(time), now.value)}
       </time>
     </>
   );
+}
+
+/** Returns the ID of a session in which the agent of a run waits for a person; undefined if there is none. */
+function askingSession({ id, status, sessionId }: RecordedRun): string | undefined {
+  if (status !== "running") return undefined;
+  const asking = [...(sessions.value?.values() ?? [])].flatMap(({ session, pendingCount }) => (pendingCount > 0 ? session : []));
+  return asking.find((session) => session.id === sessionId || Object(session.metadata["automation"]).runId === id)?.id;
 }

@@ -4731,7 +4731,8 @@ export class ComparisonsRest {
   }
 
   /**
-   * Keeps an attempt. The sessions of the other attempts are archived.
+   * Keeps an attempt. Its session gets the name of the comparison, unless somebody has renamed it. The sessions of the other attempts are
+   * archived, and so is the original session if it has no turns and no changes.
    *
    * Requires `session:archive` and `session:write`. `POST /api/v1/comparisons/{comparisonId}/keep`.
    */

@@ -7856,6 +7856,8 @@ export interface RecordedRun {
   answer?: string;
   /** Whether the agent has answered that there is nothing to report. */
   nothingToReport?: true;
+  /** Whether the run is `cancelled` because a step was rejected. */
+  rejected?: true;
   /** The result at GitHub. Absent unless the run has succeeded and its automation posts there. */
   github?: GithubPost;
   /** Start time. Absent if the run has not started. */
@@ -7887,6 +7889,11 @@ export interface RecordedStep {
   sessionId?: SessionId;
   /** Turn of the agent. Absent before it was accepted. */
   turnId?: TurnId;
+  /**
+   * Answer of the agent, while the step after it waits for a decision. Absent if the caller lacks `session:read`, or cannot see a session of
+   * the run.
+   */
+  answer?: string;
   /** Question to the person who decides. Absent before the step has started, and if the caller cannot see a session of the run. */
   question?: string;
   /** Comment of the person who has decided. Absent if there is none. */
@@ -8275,8 +8282,8 @@ export interface RetentionPolicy {
 }
 
 /**
- * Effects that a retention policy would have now. The counts include private sessions. For an automation with more sessions than are
- * listed, they may include some that stay because a person has continued them.
+ * Effects that a retention policy would have now. The counts include private sessions. For an automation with more than 20 such sessions,
+ * the counts and the list may include some that stay because a person has continued them.
  */
 export interface RetentionPreview {
   /** Policy that was previewed. */
@@ -8289,7 +8296,7 @@ export interface RetentionPreview {
   deleteCount: Count;
   /** Number of sessions that are old enough, but stay because an agent, a queued turn or an automation needs them. */
   keptCount: Count;
-  /** Up to 20 of the sessions that would be archived or deleted and that the caller can see, the longest unused first. */
+  /** Up to 1,000 of the sessions that would be archived or deleted and that the caller can see, the longest unused first. */
   sessions: ExpiredSession[];
 }
 

@@ -33,6 +33,7 @@ test("parallel steps, a decision and a session that continues: each prompt has t
   const waiting = await automated.until("waiting", runId);
   expect(statuses(waiting)).toEqual(["plan succeeded", "check succeeded", "decide waiting", "work pending"]);
   expect(waiting.steps?.[2]?.question).toBe("plan done, check done?");
+  expect(waiting.steps?.map(({ answer }) => answer)).toEqual(["plan done", "check done", undefined, undefined]);
 
   const path = `${RUNS}/${runId}/steps/decide/decide`;
   const decided = await automated.call<RecordedRun>("POST", path, { approved: true, comment: "quickly" });
@@ -71,7 +72,8 @@ test("a rejected step cancels the run, and what follows it is skipped", async ()
   const { automated, runId } = await begin([approval("decide"), agent("work")]);
   await automated.until("waiting", runId);
   await automated.call("POST", `${RUNS}/${runId}/steps/decide/decide`, { approved: false });
-  expect(statuses(await automated.until("cancelled", runId))).toEqual(["decide rejected", "work skipped"]);
+  const ended = await automated.until("cancelled", runId);
+  expect([ended.rejected, ...statuses(ended)]).toEqual([true, "decide rejected", "work skipped"]);
 });
 
 test("a decision that nobody makes in time counts as rejected", async () => {

@@ -110,7 +110,8 @@ public final class ComparisonsService {
   }
 
   /**
-   * Keeps an attempt. The sessions of the other attempts are archived.
+   * Keeps an attempt. Its session gets the name of the comparison, unless somebody has renamed it. The sessions of the other attempts are
+   * archived, and so is the original session if it has no turns and no changes.
    * <p><code>POST /api/v1/comparisons/{comparisonId}/keep</code>. Requires {@code session:archive} and {@code session:write}.
    */
   public Comparison keep(String comparisonId, AttemptReference body, CallOption... options) {

@@ -5700,7 +5700,8 @@ class SyncComparisonsOperations:
         session_id: SessionId,
         idempotency_key: Optional[str] = None,
     ) -> Comparison:
-        """Keeps an attempt. The sessions of the other attempts are archived.
+        """Keeps an attempt. Its session gets the name of the comparison, unless somebody has renamed it. The sessions of the other attempts are
+        archived, and so is the original session if it has no turns and no changes.
 
         `POST /api/v1/comparisons/{comparisonId}/keep`. Requires `session:archive` and `session:write`.
 

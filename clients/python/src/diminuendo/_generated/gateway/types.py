@@ -4641,6 +4641,10 @@ class RecordedStep(TypedDict):
     """Session in which the agent works. Absent for approvals, and before the step has started."""
     turnId: NotRequired[TurnId]
     """Turn of the agent. Absent before it was accepted."""
+    answer: NotRequired[str]
+    """Answer of the agent, while the step after it waits for a decision. Absent if the caller lacks `session:read`, or cannot see a session of
+    the run.
+    """
     question: NotRequired[str]
     """Question to the person who decides. Absent before the step has started, and if the caller cannot see a session of the run."""
     comment: NotRequired[str]
@@ -4723,6 +4727,8 @@ class RecordedRun(TypedDict):
     """
     nothingToReport: NotRequired[Literal[True]]
     """Whether the agent has answered that there is nothing to report."""
+    rejected: NotRequired[Literal[True]]
+    """Whether the run is `cancelled` because a step was rejected."""
     github: NotRequired[GithubPost]
     """The result at GitHub. Absent unless the run has succeeded and its automation posts there."""
     startedAt: NotRequired[Instant]
@@ -10120,8 +10126,8 @@ class ResumableUploadPage(TypedDict):
 
 
 class RetentionPreview(TypedDict):
-    """Effects that a retention policy would have now. The counts include private sessions. For an automation with more sessions than are
-    listed, they may include some that stay because a person has continued them.
+    """Effects that a retention policy would have now. The counts include private sessions. For an automation with more than 20 such sessions,
+    the counts and the list may include some that stay because a person has continued them.
     """
 
     policy: RetentionPolicy
@@ -10135,7 +10141,7 @@ class RetentionPreview(TypedDict):
     keptCount: Count
     """Number of sessions that are old enough, but stay because an agent, a queued turn or an automation needs them."""
     sessions: list[ExpiredSession]
-    """Up to 20 of the sessions that would be archived or deleted and that the caller can see, the longest unused first."""
+    """Up to 1,000 of the sessions that would be archived or deleted and that the caller can see, the longest unused first."""
 
 
 class RetentionPreviewRequest(TypedDict):

@@ -38,6 +38,7 @@ import java.util.List;
  * @param answer Last message of the agent; for a workflow, in the last step. It ends with {@code …} if it was shortened. Absent if there is no answer, or if
  * the caller cannot see a session of the run. Optional.
  * @param nothingToReport Whether the agent has answered that there is nothing to report. Optional.
+ * @param rejected Whether the run is {@code cancelled} because a step was rejected. Optional.
  * @param github The result at GitHub. Absent unless the run has succeeded and its automation posts there. Optional.
  * @param startedAt Start time. Absent if the run has not started. Optional.
  * @param endedAt End time. Absent if the run has not ended. Optional.
@@ -59,6 +60,7 @@ public record RecordedRun(
     List<RecordedStep> steps,
     String answer,
     Boolean nothingToReport,
+    Boolean rejected,
     GithubPost github,
     Instant startedAt,
     Instant endedAt,
@@ -81,6 +83,7 @@ public record RecordedRun(
     private List<RecordedStep> steps;
     private String answer;
     private Boolean nothingToReport;
+    private Boolean rejected;
     private GithubPost github;
     private Instant startedAt;
     private Instant endedAt;
@@ -132,6 +135,8 @@ public record RecordedRun(
     public Builder answer(String value) { this.answer = value; return this; }
     /** Whether the agent has answered that there is nothing to report. Optional. */
     public Builder nothingToReport(boolean value) { this.nothingToReport = value; return this; }
+    /** Whether the run is {@code cancelled} because a step was rejected. Optional. */
+    public Builder rejected(boolean value) { this.rejected = value; return this; }
     /** The result at GitHub. Absent unless the run has succeeded and its automation posts there. Optional. */
     public Builder github(GithubPost value) { this.github = value; return this; }
     /** Start time. Absent if the run has not started. Optional. */
@@ -143,6 +148,6 @@ public record RecordedRun(
     /** Reason of the failure. Absent for other runs. Optional. */
     public Builder error(RunError value) { this.error = value; return this; }
 
-    public RecordedRun build() { return new RecordedRun(id, automationId, status, cause, plannedAt, heldBy, retryOf, retriedBy, retryable, sessionId, turnId, steps, answer, nothingToReport, github, startedAt, endedAt, cost, error); }
+    public RecordedRun build() { return new RecordedRun(id, automationId, status, cause, plannedAt, heldBy, retryOf, retriedBy, retryable, sessionId, turnId, steps, answer, nothingToReport, rejected, github, startedAt, endedAt, cost, error); }
   }
 }

@@ -24,6 +24,8 @@ import java.util.List;
  * </ul> See {@link StepStatus}.
  * @param sessionId Session in which the agent works. Absent for approvals, and before the step has started. Optional.
  * @param turnId Turn of the agent. Absent before it was accepted. Optional.
+ * @param answer Answer of the agent, while the step after it waits for a decision. Absent if the caller lacks {@code session:read}, or cannot see a session of
+ * the run. Optional.
  * @param question Question to the person who decides. Absent before the step has started, and if the caller cannot see a session of the run. Optional.
  * @param comment Comment of the person who has decided. Absent if there is none. Optional.
  * @param decidedBy User who has decided. Absent for other steps, and if nobody has decided in time. Optional.
@@ -40,6 +42,7 @@ public record RecordedStep(
     String status,
     String sessionId,
     String turnId,
+    String answer,
     String question,
     String comment,
     String decidedBy,
@@ -57,6 +60,7 @@ public record RecordedStep(
     private String status;
     private String sessionId;
     private String turnId;
+    private String answer;
     private String question;
     private String comment;
     private String decidedBy;
@@ -95,6 +99,11 @@ public record RecordedStep(
     public Builder sessionId(String value) { this.sessionId = value; return this; }
     /** Turn of the agent. Absent before it was accepted. Optional. */
     public Builder turnId(String value) { this.turnId = value; return this; }
+    /**
+     * Answer of the agent, while the step after it waits for a decision. Absent if the caller lacks {@code session:read}, or cannot see a session of
+     * the run. Optional.
+     */
+    public Builder answer(String value) { this.answer = value; return this; }
     /** Question to the person who decides. Absent before the step has started, and if the caller cannot see a session of the run. Optional. */
     public Builder question(String value) { this.question = value; return this; }
     /** Comment of the person who has decided. Absent if there is none. Optional. */
@@ -112,6 +121,6 @@ public record RecordedStep(
     /** Reason of the failure. Absent for other steps. Optional. */
     public Builder error(RunError value) { this.error = value; return this; }
 
-    public RecordedStep build() { return new RecordedStep(name, type, after, status, sessionId, turnId, question, comment, decidedBy, decideUntil, startedAt, endedAt, cost, error); }
+    public RecordedStep build() { return new RecordedStep(name, type, after, status, sessionId, turnId, answer, question, comment, decidedBy, decideUntil, startedAt, endedAt, cost, error); }
   }
 }
