@@ -62,3 +62,11 @@ test("quiet hours stay on if the gateway rejects their removal", async () => {
   await page.getByRole("alert").getByText("No.").waitFor();
   expect(await toggle.count()).toBe(1);
 });
+
+test("the first click on Test after typing a URL sends a test", async () => {
+  const { page } = await openConsole(await useBrowser(), `${(await useGateway()).url}/settings/notifications`);
+  await page.getByRole("textbox", { name: "Webhook" }).fill("https://chat.example/hook");
+  const sent = new Promise((resolve) => page.route("**/notifications/test", (route) => route.abort().then(resolve)));
+  await page.getByRole("button", { name: "Test: Webhook" }).click({ delay: 30 });
+  await sent;
+});

@@ -49,6 +49,8 @@ test("an owner sees the usage, grants credits and sets a budget", async () => {
   await page.getByRole("group", { name: "Price of echo" }).getByLabel("1,000 output tokens").fill("0");
   await page.getByRole("button", { name: "Save the budget" }).click();
   await page.getByText("The budget is saved.").waitFor();
+  await price.fill("0.4");
+  await page.getByText("The budget is saved.").waitFor({ state: "hidden" });
   const { body } = await billing.readBudget();
   const members = { "dev-user-001": { month: { soft: "20" } } };
   const prices = { echo: { reserve: "0.3", inputTokens: "0.3", outputTokens: "0", turn: "0" } };

@@ -38,6 +38,7 @@ test("an owner adds a webhook, copies its secret, tests it, and sends a failed r
   endpoint.answer = accept;
   await page.getByRole("button", { name: /^Send again: webhook.tested/ }).click();
   await page.getByText(/^Accepted · Status 204 after .* · 2 attempts$/).waitFor();
+  await page.getByText("A turn fails · project.").waitFor();
   await page.setViewportSize(PHONE);
   await expectNoOverflow(page);
 

@@ -71,7 +71,7 @@ export function Home(): JSX.Element {
         <h1>What should be done?</h1>
         {may("session:create") && <NewTask lands={lands} onLands={setLands} />}
         {identity.value !== null && !may("session:create") && (
-          <p class="soft task-notes">You can read all sessions. Members can give tasks to agents.</p>
+          <p class="soft task-notes">{may("session:read") && "You can read the shared sessions. "}Members can give tasks to agents.</p>
         )}
         {hasLoaded.value && sessions.value !== null && <Overview isNew={sessions.value.size === 0} showsSetup={!lands} />}
       </div>

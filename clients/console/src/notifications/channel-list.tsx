@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import type { NotificationChannel, NotificationSettings } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { canNotify } from "../gateway/notifications.ts";
@@ -29,6 +29,13 @@ export function ChannelList({ settings, onChange }: { settings: NotificationSett
   const { value, reload } = useLoaded(async () => ({ ...(await rest.notifications.channels()).body, isPushed: await isPushed() }), []);
   const { run, isBusy, problem } = useAction();
   const isLocked = isBusy || value === null || !may("config:write");
+  // A click on Test first ends the edit of the URL. Saving that must not disable the button, and the test has to wait for it.
+  const url = useAction();
+  const urlSaved = useRef(Promise.resolve());
+  const saveUrl = (webhookUrl: string | null) => {
+    urlSaved.current = onChange({ webhookUrl });
+    return urlSaved.current;
+  };
   const test = (channel: NotificationChannel) => (
     <Button
       size="small"
@@ -36,6 +43,7 @@ export function ChannelList({ settings, onChange }: { settings: NotificationSett
       aria-label={`Test: ${CHANNEL_NAMES[channel]}`}
       onClick={() =>
         run(async () => {
+          if (channel === "webhook") await urlSaved.current;
           await rest.notifications.test({ body: { channel } });
           announce("The test is on its way.");
         })
@@ -101,12 +109,12 @@ export function ChannelList({ settings, onChange }: { settings: NotificationSett
             class="input"
             defaultValue={settings.webhookUrl ?? ""}
             disabled={isLocked}
-            onChange={({ currentTarget }) => run(() => onChange({ webhookUrl: currentTarget.value.trim() || null }))}
+            onChange={({ currentTarget }) => url.run(() => saveUrl(currentTarget.value.trim() || null))}
           />
         </label>
         {test("webhook")}
       </div>
-      <Problem message={problem} />
+      <Problem message={problem ?? url.problem} />
     </Section>
   );
 }

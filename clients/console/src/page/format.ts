@@ -42,10 +42,11 @@ export function ago(then: number, now: number): string {
   return (passed < 300 * DAY ? days : years).format(then);
 }
 
-/** Formats a time of today as hours and minutes, and others with their date. */
+/** Formats a time of today as hours and minutes, and others with their date. Those of other years have their year. */
 export function clockTime(time: number): string {
-  const isToday = new Date(time).toDateString() === new Date().toDateString();
-  return isToday ? clock.format(time) : `${days.format(time)}, ${clock.format(time)}`;
+  const [then, today] = [new Date(time), new Date()];
+  if (then.toDateString() === today.toDateString()) return clock.format(time);
+  return `${(then.getFullYear() === today.getFullYear() ? days : years).format(time)}, ${clock.format(time)}`;
 }
 
 export function bytes(size: number): string {

@@ -78,7 +78,7 @@ export function BudgetSection({ isCharged }: { isCharged: boolean }): JSX.Elemen
     </>
   );
   return (
-    <section class="usage-budget">
+    <section class="usage-budget" onInput={() => setSaved(false)}>
       <h2>Budget</h2>
       <p class="soft">
         Turns that would exceed a limit are rejected until the next day or month (UTC). A warning level only notifies. Only agents with a

@@ -99,6 +99,7 @@ function Report({ isOwn, charged }: { isOwn: boolean; charged?: boolean }): JSX.
           <Select class="input usage-period" aria-label="Period" value={period} choices={PERIODS} onChange={setPeriod} />
         </header>
         {byDay.value === null ? <Skeleton lines={4} /> : <DayChart days={fillDays(days, byDay.value)} isCharged={isCharged} />}
+        <p class="soft">Tokens and credits include the requests that name a session or draft a commit message.</p>
       </section>
       {(isOwn ? OWN_GROUPS : GROUPS).map((by) => (
         <GroupSection key={by} by={by} from={from} isOwn={isOwn} isCharged={isCharged} />

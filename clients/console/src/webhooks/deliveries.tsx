@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { WebhookDelivery, WebhookDeliveryState } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { clockTime, duration } from "../page/format.ts";
@@ -26,11 +26,13 @@ const REFRESH_MS = 5000;
 
 const DOTS = { pending: "working", succeeded: "idle", failed: "failed", cancelled: "idle" } as const;
 
-/** What was sent to a webhook, newest first. */
-export function Deliveries({ webhookId }: { webhookId: string }): JSX.Element {
+/** What was sent to a webhook, newest first. @param onChanged called when a delivery has a new outcome */
+export function Deliveries({ webhookId, onChanged }: { webhookId: string; onChanged: () => void }): JSX.Element {
   const [limit, setLimit] = useState(SHOWN);
   const { value, problem, reload } = useLoaded(async () => (await rest.webhooks.listDeliveries({ webhookId, limit })).body, [limit]);
   useInterval(reload, REFRESH_MS);
+  const outcomes = value?.items.map(({ id, state, attempts }) => `${id} ${state} ${attempts.length}`).join();
+  useEffect(() => void (outcomes && onChanged()), [outcomes]);
   if (problem !== null) return <Failure message={problem} onRetry={reload} />;
   if (value === null) return <Skeleton lines={3} />;
   if (value.items.length === 0) return <p class="soft">Nothing was sent yet.</p>;

@@ -9,7 +9,8 @@ import { requested } from "../ui/requested.ts";
 /** Prefixes of the types of entries, and what they are about. */
 export const KIND_NAMES = [
   ["turn.failed", "A turn fails"],
-  ["turn.completed", "A turn ends"],
+  ["turn.completed", "A turn succeeds"],
+  ["turn.stopped", "A turn is stopped"],
   ["question.asked", "An agent asks a question"],
   ["permission.asked", "An agent asks for a permission"],
   ["session.", "A session is created or changed"],

@@ -32,7 +32,6 @@ export function WebhookRow({ webhook, onChanged, onEdit, onRotate, onDelete }: W
     await requested(() => rest.webhooks.test({ webhookId }));
     setOpen(true);
     setTests((count) => count + 1);
-    onChanged();
   };
   const toggle = async () => {
     await requested(() => rest.webhooks.update({ webhookId, body: { enabled: !enabled } }));
@@ -46,7 +45,7 @@ export function WebhookRow({ webhook, onChanged, onEdit, onRotate, onDelete }: W
           <code class="soft facts breakable">{url}</code>
           <StateLine webhook={webhook} />
         </summary>
-        {isOpen && <Deliveries key={tests} webhookId={webhookId} />}
+        {isOpen && <Deliveries key={tests} webhookId={webhookId} onChanged={onChanged} />}
       </details>
       <Menu label={`Actions for ${name}`} icon="more">
         <MenuItem onClick={() => attempt(test())}>Send a test</MenuItem>
