@@ -111,10 +111,15 @@ async function fork(parts: ComparisonParts, origin: SessionRuntime, input: Compa
       updateAttempt(changed, input, { sessionId, fork: "begun" });
     });
     const { agentType, settings } = attempt;
-    const name = shortened(`${task.name} (${attempt.name})`, SCALARS.SessionName.maxLength);
+    const name = attemptSessionName(task, attempt);
     await sessions.forker.forkAttempt(call, omitUndefined({ seq, name, agentType, settings }), sessionId);
   }
   await store.change(input, (changed) => updateAttempt(changed, input, { fork: "done" }));
+}
+
+/** Returns the name that the session of an attempt has until it is kept. Pure. */
+export function attemptSessionName(task: StoredComparison["task"], attempt: StoredAttempt): string {
+  return shortened(`${task.name} (${attempt.name})`, SCALARS.SessionName.maxLength);
 }
 
 /** Returns an event as of which the log has the present files, so that all attempts begin with the same ones. */

@@ -50,9 +50,9 @@ test("three attempts test each other, one gets feedback, and one is kept", async
   expect((await api.until(id)).hint).toContain('The files of "c" have changed');
 
   expect(await api.post(`${path}/keep`, { sessionId: b })).toMatchObject({ state: "kept", keptSessionId: b });
-  const sessions = await Promise.all([a, b, c].map((sessionId) => api.call<Session>("GET", `/sessions/${sessionId}`)));
-  expect(sessions.map(({ archived }) => archived)).toEqual([true, false, true]);
-  expect(sessions[1]?.name).toBe(`${first.name} (b)`);
+  const sessions = await Promise.all([a, b, c, origin].map((sessionId) => api.call<Session>("GET", `/sessions/${sessionId}`)));
+  expect(sessions.map(({ archived }) => archived)).toEqual([true, false, true, true]);
+  expect(sessions[1]?.name).toBe(first.name);
   expect(await api.call("POST", `${path}/keep`, { sessionId: a })).toMatchObject({ code: "INVALID_STATE" });
   await expect.poll(async () => (await api.events(origin, "comparison.updated")).at(-1), PATIENT).toMatchObject({ state: "kept" });
 });

@@ -132,6 +132,10 @@ export class SessionWorkspace {
     if (this.#options.files.hasRunTurns) await this.#options.files.captureBaseline("", stop);
   }
 
+  get hasRunTurns(): boolean {
+    return this.#options.files.hasRunTurns;
+  }
+
   /** Restores files of the workspace. See `FileEditor`. */
   restoreFiles(...restore: Parameters<FileEditor["restore"]>): Promise<void> {
     return this.#editor.restore(...restore);

@@ -173,7 +173,10 @@ async function resetSettings({ id: sessionId }: Session): Promise<void> {
 }
 
 async function remove({ id, name }: Session): Promise<void> {
-  if (!confirm(`Delete “${name}” with its conversation and files? This cannot be undone.`)) return;
+  const { rest } = await import("../gateway/rest.ts");
+  const comparisons = await Array.fromAsync(rest.comparisons.list({ sessionId: id }));
+  const also = comparisons.map((each) => (each.sessionId === id ? ` This also deletes the comparison “${each.name}”.` : "")).join("");
+  if (!confirm(`Delete “${name}” with its conversation and files?${also} This cannot be undone.`)) return;
   await client.deleteSession({ sessionId: id });
   open({ page: "home" }, true);
 }
