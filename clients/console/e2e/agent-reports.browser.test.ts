@@ -80,7 +80,7 @@ test("a question is shown once, and an answer from elsewhere returns the focus t
   output.emit({ type: "tool_call_start", toolCallId: "ask", toolName: "AskUserQuestion", title: "Which one?", kind: "other" });
   void output.ask({ question: "Which one?" });
   const { requestId } = await client.next("question_requested");
-  await page.locator(".request:focus-within").waitFor();
+  await page.locator(".request").waitFor();
   expect(await page.locator(".turn").innerText()).not.toMatch(/Which one|Working/);
   await client.request({ type: "answer_question", sessionId, requestId, dismissed: true }, "ack");
   await page.locator(".composer textarea:focus").waitFor();

@@ -31,6 +31,7 @@ test("a first visit leads to a finished turn by keyboard alone, with its permiss
   expect(await permission.locator(".subject").textContent()).toContain("node hello.mjs");
   // A key that comes too soon counts for nothing.
   await waitUntilRead(page);
+  await page.keyboard.press("Escape");
   await page.keyboard.press("1");
   // What follows the answer is text again, and no key that opens another page.
   await page.keyboard.type("now");
@@ -59,7 +60,11 @@ test("a permission is answered from the list of a phone, and the page of a colle
   client.close();
   const phone = await openedOn(browser, PHONE);
   const answers = phone.page.getByRole("button", { name: "Run it", exact: true });
-  await answers.nth(1).waitFor();
+  for (const index of [1, 0])
+    await phone.page
+      .getByRole("button", { name: /^Details: / })
+      .nth(index)
+      .click();
   await waitUntilRead(phone.page);
   /** Taps the second card as soon as it takes the place of the first one. Returns whether that was an answer. */
   const tappedTooSoon = phone.page.evaluate(

@@ -123,6 +123,7 @@ test("a phone splits a job, approves an edited list, follows it, stops the rest,
   await job.locator("li").last().getByRole("link", { name: "Refund button" }).waitFor();
   expect(await page.locator(".needs-you-cards h3").allTextContents()).toEqual(["Refund button"]);
   await expectGoodPage({ page, complaints });
+  await page.getByRole("button", { name: /^Details: / }).click();
   await page.getByRole("link", { name: "Look at it" }).click();
   await button("Approve these changes").waitFor();
   await button("Ask for changes").click();

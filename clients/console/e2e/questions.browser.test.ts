@@ -31,7 +31,13 @@ test("explained options are chosen by keys in a session, and by a click on the s
     await answer();
     return (await answered).answers;
   };
-  expect(await ask("How?", SINGLE, () => page.keyboard.press("2"))).toEqual({ a: "Alias" });
+  const press = async (...keys: string[]) => {
+    for (const key of keys) {
+      await page.keyboard.press(key);
+      await page.evaluate("new Promise(requestAnimationFrame)");
+    }
+  };
+  expect(await ask("How?", SINGLE, () => press("Escape", "2"))).toEqual({ a: "Alias" });
   const afterMove = async () => {
     const rename = page.getByRole("button", { name: "Rename Breaks" });
     await rename.evaluate((button: HTMLElement) => {
@@ -45,10 +51,7 @@ test("explained options are chosen by keys in a session, and by a click on the s
   expect(await ask("Moved?", SINGLE, afterMove)).toEqual({ a: "Alias" });
   const several = { ...SINGLE, b: { type: "array", title: "Also", items: { anyOf: oneOf } }, b_custom: OTHER };
   const byKeys = async () => {
-    for (const key of ["1", "2", "1"]) {
-      await page.keyboard.press(key);
-      await page.evaluate("new Promise(requestAnimationFrame)");
-    }
+    await press("Escape", "1", "2", "1");
     expect(await findingsInBothThemes(page)).toEqual([]);
     await page.waitForTimeout(SETTLE_MS);
     await page.keyboard.press("Enter");

@@ -15,6 +15,7 @@ import { keepFocus } from "./page/kept-focus.ts";
 import { guardInputMethods } from "./page/keyboard.ts";
 import { attempt } from "./page/problems.ts";
 import { route, startRouter } from "./page/router.ts";
+import { guardTyping } from "./page/typing.ts";
 import { hasLoaded, loadOthers, loadRooms } from "./shell/features-in-use.ts";
 import { loadDialogs } from "./shell/lazy-dialogs.ts";
 import "./styles/index.css";
@@ -37,6 +38,7 @@ if ("sessionId" in route.value) preloadSessionPage();
 render(<App />, element);
 keepFocus();
 guardInputMethods();
+guardTyping();
 
 watchSessions();
 watchComparisons();

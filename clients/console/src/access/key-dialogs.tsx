@@ -3,6 +3,7 @@ import type { ApiKey, ApiKeyWithSecret, Permission } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { DAY_MS } from "../../../shared/durations.ts";
 import { rest } from "../gateway/rest.ts";
+import { ifUnchanged } from "../gateway/unchanged.ts";
 import { formatDate } from "../page/format.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
@@ -62,7 +63,8 @@ export function KeyDialog({ apiKey, offered, onDone, onClose }: EditKeyProps): J
       onDone((await requested(() => rest.apiKeys.create({ body }))).body);
     } else {
       const body = { name: name.trim(), permissions, allowedAddresses, ...(expiry === UNCHANGED ? {} : { expiresAt }) };
-      await requested(() => rest.apiKeys.update({ apiKeyId: apiKey.id, body }));
+      const condition = await ifUnchanged(apiKey, rest.apiKeys.read({ apiKeyId: apiKey.id }), body);
+      await requested(() => rest.apiKeys.update({ apiKeyId: apiKey.id, body, ...condition }));
       onDone();
     }
   };

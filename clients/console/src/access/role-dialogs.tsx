@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { GatewayError, type Permission, type RoleDefinition } from "#sdk";
 import { rest } from "../gateway/rest.ts";
+import { ifUnchanged } from "../gateway/unchanged.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
@@ -21,7 +22,10 @@ export function RoleDialog({ role, offered, onDone, onClose }: RoleDialogProps):
   const submit = async ({ name = "", description = "" }: Readonly<Record<string, string>>, data: FormData) => {
     const body = { description: description.trim(), permissions: chosenPermissions(data) };
     // A new role must not replace one that somebody else has created.
-    const condition = role === undefined ? { name, ifNoneMatch: "*" } : { name: role.name };
+    const condition =
+      role === undefined
+        ? { name, ifNoneMatch: "*" }
+        : { name: role.name, ...(await ifUnchanged(role, rest.roles.read({ name: role.name }), body)) };
     await requested(() => rest.roles.write({ ...condition, body })).catch((error: Error) => {
       const { cause } = error;
       throw cause instanceof GatewayError && cause.code === "PRECONDITION_FAILED" ? new Error(`There is a role “${name}” already.`) : error;

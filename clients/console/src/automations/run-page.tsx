@@ -11,6 +11,7 @@ import { sessions } from "../gateway/sessions.ts";
 import { announce } from "../page/announce.ts";
 import { clockTime, duration } from "../page/format.ts";
 import { open, route } from "../page/router.ts";
+import { noteInput } from "../page/unsaved.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
@@ -180,6 +181,7 @@ function DecisionForm({ runId, step, onDecided }: { runId: string; step: Recorde
   return (
     <form
       class="decision"
+      onInput={noteInput}
       onSubmit={(event) => {
         event.preventDefault();
         decide(true);

@@ -5,6 +5,7 @@ import type { AgentCommand } from "#sdk";
 import { connection } from "../gateway/client.ts";
 import { isSubmitKey } from "../page/keyboard.ts";
 import { isWide } from "../page/layout.ts";
+import { isWriting } from "../page/typing.ts";
 import type { FindFiles } from "./find-files.ts";
 import { mentionAt, mentionOf, splitAtMentions } from "./mentions.ts";
 
@@ -72,7 +73,7 @@ export function MessageField({ draft, placeholder, commands, findFiles, autoFocu
     // The field also appears when the window gets wider while the person works in the pane.
     const isInPane = document.activeElement?.matches(".pane:not([hidden]) *");
     // On touch screens the keyboard would cover half of the page.
-    if (autoFocus && !isInPane && matchMedia("(pointer: fine)").matches) field.current?.focus({ preventScroll: true });
+    if (autoFocus && !isInPane && !isWriting() && matchMedia("(pointer: fine)").matches) field.current?.focus({ preventScroll: true });
     return () => observer.disconnect();
   }, [draft]);
 

@@ -4,7 +4,7 @@ import type { QueuedTurn } from "#sdk";
 import { visibleText } from "../content/visible-text.tsx";
 import { client, identity, may } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
-import { draftOf, joined } from "../page/drafts.ts";
+import { addToDraft, focusComposer } from "../page/drafts.ts";
 import { attempt, showProblem } from "../page/problems.ts";
 import { Button } from "../ui/button.tsx";
 import { EditField } from "../ui/edit-field.tsx";
@@ -25,13 +25,16 @@ export function QueueList({ sessionId, queue }: { sessionId: string; queue: read
 function Queued({ sessionId, turn, position }: { sessionId: string; turn: QueuedTurn; position: number }): JSX.Element {
   const { turnId, text: prompt, userId, writtenBy, truncated = false } = turn;
   const [isEditing, setEditing] = useState(false);
+  const keep = (changed: string, reason: string) => {
+    addToDraft(sessionId, changed);
+    showProblem(`The task could not be changed, and your text is now in the text field: ${reason}`);
+  };
   const save = (changed: string) =>
-    client.changeQueuedTurn({ sessionId, turnId, text: changed }).catch((error: Error) => {
-      // The turn may have started in the meantime, and then leaves the list.
-      const draft = draftOf(sessionId);
-      draft.value = joined(draft.value.trimEnd(), changed);
-      showProblem(`The task could not be changed, and your text is now in the text field: ${error.message}`);
-    });
+    client.changeQueuedTurn({ sessionId, turnId, text: changed }).catch((error: Error) => keep(changed, error.message));
+  const moveToComposer = (typed: string) => {
+    if (typed !== prompt) keep(typed, "It has started with its old text, or was withdrawn.");
+    focusComposer();
+  };
   if (isEditing) {
     return (
       <li>
@@ -41,6 +44,7 @@ function Queued({ sessionId, turn, position }: { sessionId: string; turn: Queued
           isLong
           onSave={(changed) => void save(changed)}
           onClose={() => setEditing(false)}
+          onRemoved={moveToComposer}
         />
       </li>
     );

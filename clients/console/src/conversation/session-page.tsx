@@ -240,6 +240,8 @@ function Dock({ opened, view, isArchived, isForeign, agentType }: DockProps): JS
       const pressed = performance.now();
       if (pressed - lastEscape.current < TWICE_MS) stop();
       else announce("Press Escape again to stop the turn");
+      // Number keys answer a request only outside of the text field.
+      document.querySelector<HTMLElement>(".dock .request")?.focus({ preventScroll: true });
       lastEscape.current = pressed;
     },
   });

@@ -18,6 +18,7 @@ import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { type CodeNode, highlight } from "../content/highlight.ts";
 import { languageOf } from "../content/language-of.ts";
+import { isWriting } from "../page/typing.ts";
 import type { WorkspaceFile } from "./workspace-file.ts";
 
 /** Length from which a text without a parser stays without colours, as they would delay typing. */
@@ -61,7 +62,7 @@ export function Editor({ file, line }: { file: WorkspaceFile; line: number | und
     editor.current = view;
     view.dispatch({ effects: EditorView.scrollIntoView(state.selection.main, { y: "center" }) });
     // Moving through the tree by keys must not end in an editor.
-    if (document.activeElement?.closest(".file-tree") == null) view.focus();
+    if (document.activeElement?.closest(".file-tree") == null && !isWriting()) view.focus();
     const stop = file.edit.subscribe((edit) => {
       if (edit !== null) follow(view, edit.text, file.isUnsaved.peek());
     });

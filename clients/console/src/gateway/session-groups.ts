@@ -71,6 +71,13 @@ export function groupSessions(entries: readonly SessionActivity[]): SessionGroup
   };
 }
 
+/** Returns the sessions of a person whose last turn has failed, without earlier runs of automations. Pure. */
+export function failedSessions({ recent, earlierRuns }: SessionGroups, userId: string | undefined): SessionActivity[] {
+  return recent.filter(
+    (entry) => trueStatus(entry).kind === "failed" && entry.session.createdBy === userId && !earlierRuns.has(entry.session.id),
+  );
+}
+
 /** Returns the repository of a session, or the folder of the editor that has opened it; null if it has neither. Pure. */
 export function sessionPlace({ source, cwd }: Session): SessionPlace | null {
   if (source !== undefined) return { key: source.repositoryId, name: source.name, isFolder: source.kind === "folder" };

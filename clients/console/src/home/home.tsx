@@ -17,14 +17,15 @@ import { chosenMcpNames, chosenMcpServers, usesMcp } from "../gateway/mcp-server
 import { connected } from "../gateway/reconnection.ts";
 import { chosenProject } from "../gateway/repositories.ts";
 import { runTurn } from "../gateway/run-turn.ts";
+import { failedSessions } from "../gateway/session-groups.ts";
 import { groups, sessions } from "../gateway/sessions.ts";
 import type { StartLanding } from "../landings/task-landing.tsx";
 import { draftOf } from "../page/drafts.ts";
 import { counted } from "../page/format.ts";
+import { isWide } from "../page/layout.ts";
 import { prefer, preferences } from "../page/preferences.ts";
 import { SIGN_IN } from "../page/root.ts";
 import { open } from "../page/router.ts";
-import { DecisionCard } from "../requests/decision-card.tsx";
 import { agentChoices, hasLoaded, showsSharing } from "../shell/features-in-use.ts";
 import { SessionList } from "../shell/session-list.tsx";
 import { Brand, ConnectionState, PageLinks, SearchField, SettingsLink } from "../shell/sidebar.tsx";
@@ -36,10 +37,13 @@ import { TaskSettingsControls } from "./task-settings.tsx";
 
 /** Name of the draft of a new task. */
 const DRAFT = "new";
+/** With more cards, each takes one line, so that all are in sight. */
+const MAX_OPEN_CARDS = 3;
 
 const loadMcp = async () => (await import("../mcp/mcp-dialog.tsx")).McpDialog;
 const loadSources = () => import("../repositories/source-bar.tsx");
 const WaitingCard = lazy(async () => (await import("../requests/waiting-card.tsx")).WaitingCard);
+const DecisionCard = lazy(async () => (await import("../requests/decision-card.tsx")).DecisionCard);
 const SourceBar = lazy(async () => (await loadSources()).SourceBar);
 const SourceOptions = lazy(async () => (await loadSources()).SourceOptions, true);
 const SourceNotes = lazy(async () => (await loadSources()).SourceNotes, true);
@@ -82,8 +86,9 @@ export function Home(): JSX.Element {
 /** Everything besides the form. A part renders a `Skeleton` while it loads, which hides the parts after it, so that none of them moves. */
 function Overview({ isNew, showsSetup }: { isNew: boolean; showsSetup: boolean }): JSX.Element {
   const [search, setSearch] = useState("");
-  const { needsYou } = groups.value;
+  const needsYou = [...groups.value.needsYou, ...failedSessions(groups.value, identity.value?.userId)];
   const waiting = needsYou.length + decisions.value.length;
+  const isFolded = !isWide.value || waiting > MAX_OPEN_CARDS;
   const mayStart = may("session:create") && agents.value !== null;
   const offer = (agents.value ?? []).every(({ kind }) => kind === "demo") && <SetupOffer isFirstVisit={isNew && SIGN_IN === null} />;
   return (
@@ -95,10 +100,10 @@ function Overview({ isNew, showsSetup }: { isNew: boolean; showsSetup: boolean }
             <span>{waiting}</span>
           </header>
           {needsYou.map((entry) => (
-            <WaitingCard key={entry.session.id} entry={entry} />
+            <WaitingCard key={entry.session.id} entry={entry} isFolded={isFolded} />
           ))}
           {decisions.value.map((item) => (
-            <DecisionCard key={item.itemId} item={item} />
+            <DecisionCard key={item.itemId} item={item} isFolded={isFolded} />
           ))}
         </section>
       )}

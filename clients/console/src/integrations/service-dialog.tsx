@@ -4,6 +4,7 @@ import type { Integration, NewIntegration } from "#sdk";
 import { SandboxNote } from "../composer/sandbox-note.tsx";
 import { agents, loadAgents } from "../gateway/agents.ts";
 import { rest } from "../gateway/rest.ts";
+import { ifUnchanged } from "../gateway/unchanged.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
@@ -34,7 +35,8 @@ export function ServiceDialog({ integration, steps, children, onDone, onClose }:
     const given = Object.entries(values).map(([field, value]) => [field, value.trim()] as const);
     const body = Object.fromEntries(given.filter(([, value]) => value !== "")) as NewIntegration;
     if (pullRequests) body.pullRequests = true;
-    await requested(() => rest.integrations.write({ integration: name, body }));
+    const condition = await ifUnchanged(integration, rest.integrations.read({ integration: name }), { connected, ...body });
+    await requested(() => rest.integrations.write({ integration: name, body, ...condition }));
     onDone();
   };
   return (

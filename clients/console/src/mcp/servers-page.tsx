@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import type { TenantMcpServer, TenantMcpServerConfig } from "#sdk";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { ifUnchanged } from "../gateway/unchanged.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
@@ -28,7 +29,9 @@ export function ServersPage(): JSX.Element {
   const save = async (name: string, config: TenantMcpServerConfig) => {
     // The credentials were given for this program or host.
     const isSame = stored !== undefined && (config.command ?? URL.parse(config.url ?? "")?.origin) === (stored.command ?? stored.origin);
-    await requested(() => rest.mcpServers.write({ name, body: { ...config, ...(isSame ? { credentials: stored.credentials } : {}) } }));
+    const body = { ...config, ...(isSame ? { credentials: stored.credentials } : {}) };
+    const condition = stored && (await ifUnchanged(stored, rest.mcpServers.read({ name }), stored));
+    await requested(() => rest.mcpServers.write({ name, body, ...condition }));
     connections.reload();
     done();
   };

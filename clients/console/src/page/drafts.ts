@@ -45,10 +45,21 @@ export function quote(id: string, path: string, line: number, content: string): 
   focusComposer();
 }
 
+/** Adds text that has lost its own field to the end of a draft. */
+export function addToDraft(id: string, text: string): void {
+  const draft = draftOf(id);
+  if (text !== "") draft.value = joined(draft.value.trimEnd(), text);
+}
+
+/** Returns the text field for messages; null on a page without one. */
+export function composerField(): HTMLTextAreaElement | null {
+  return document.querySelector(".composer textarea");
+}
+
 /** Puts the cursor at the end of the text field, once the page shows what has just changed, and before the next key. */
 export function focusComposer(): void {
   queueMicrotask(() => {
-    const field = document.querySelector<HTMLTextAreaElement>(".composer textarea");
+    const field = composerField();
     field?.focus();
     field?.setSelectionRange(field.value.length, field.value.length);
   });

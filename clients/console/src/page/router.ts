@@ -2,6 +2,7 @@ import { signal } from "@preact/signals";
 import type { Page } from "../page-declaration.ts";
 import { ROOT } from "./root.ts";
 import { PAGES, pathOf, type Route, readPath } from "./routes.ts";
+import { mayDiscard } from "./unsaved.ts";
 
 /** The current page. */
 export const route = signal<Route>({ page: "unknown" });
@@ -14,7 +15,8 @@ export function startRouter(): void {
   const read = () => {
     route.value = readPath(location.pathname.slice(ROOT.pathname.length));
   };
-  addEventListener("popstate", read);
+  // The browser has changed the address already.
+  addEventListener("popstate", () => (mayDiscard() ? read() : history.pushState(null, "", addressOf(route.value))));
   read();
 }
 
@@ -25,9 +27,11 @@ export function addressOf(target: Route): string {
 
 /** Opens a page. @param replace leave out the current page when going back @param step see `isStepping` */
 export function open(target: Route, replace = false, step = false): void {
-  isStepping = step;
   const address = addressOf(target);
   const current = location.pathname + (target.query === undefined ? "" : location.search);
+  // An editor replaces itself once it has saved, and a dialog opens only the page of its result.
+  if (address !== current && !replace && !document.querySelector("dialog[open]") && !mayDiscard()) return;
+  isStepping = step;
   if (address !== current) history[replace ? "replaceState" : "pushState"](null, "", address);
   route.value = target;
 }

@@ -1,5 +1,6 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { preferences } from "./preferences.ts";
+import { isField } from "./typing.ts";
 
 /** Handlers by key. `Ctrl` stands for the command key, too. */
 export type Shortcuts = Readonly<Record<string, (event: KeyboardEvent) => void>>;
@@ -27,7 +28,11 @@ export function useShortcuts(shortcuts: Shortcuts): void {
       if (handle === undefined || event.defaultPrevented || event.isComposing) return;
       // Keys belong to what is open over the page.
       if (hasDialog || document.querySelector("dialog[open], :popover-open") !== null) return;
-      if (name === "Escape" ? isTyping(event) && !isInComposer(event) : isPlain(name) && (isTyping(event) || !preferences.value.shortcuts))
+      if (
+        name === "Escape"
+          ? isField(event.target) && !isInComposer(event)
+          : isPlain(name) && (isField(event.target) || !preferences.value.shortcuts)
+      )
         return;
       handle(event);
     };
@@ -48,12 +53,4 @@ function shortcutName({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): string 
   const name = key.length === 1 ? key.toUpperCase() : key;
   if (ctrlKey || metaKey) return `Ctrl ${name}`;
   return altKey ? `Alt ${name}` : name;
-}
-
-/** Whether the focus is in something that takes text. */
-function isTyping({ target }: KeyboardEvent): boolean {
-  return (
-    target instanceof HTMLElement &&
-    (target.isContentEditable || target.matches("input:not([type=radio],[type=checkbox]), textarea, select"))
-  );
 }

@@ -5,6 +5,7 @@ import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
 import { agents } from "../gateway/agents.ts";
 import { rest } from "../gateway/rest.ts";
+import { ifUnchanged } from "../gateway/unchanged.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Field, Form } from "../ui/form.tsx";
@@ -38,10 +39,8 @@ export function ProjectDialog({ project, onDone, onClose }: ProjectDialogProps):
           body: { ...about, ...defaults, ...(source === null ? {} : { source }), ...(settings === null ? {} : { settings }) },
         });
       } else {
-        await rest.projects.update({
-          projectId: project.id,
-          body: { ...about, agentType: agent || null, repository: reference, source, settings },
-        });
+        const [projectId, body] = [project.id, { ...about, agentType: agent || null, repository: reference, source, settings }];
+        await rest.projects.update({ projectId, body, ...(await ifUnchanged(project, rest.projects.read({ projectId }), body)) });
       }
     });
     onDone();

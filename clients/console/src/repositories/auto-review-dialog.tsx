@@ -3,12 +3,12 @@ import { useState } from "preact/hooks";
 import type { Repository } from "#sdk";
 import { lacksSandbox, unsandboxedText } from "../../../shared/sandbox-notes.ts";
 import { hasPrices, useCurrentLimits } from "../gateway/agents.ts";
-import { rest } from "../gateway/rest.ts";
 import { agentChoices, offeredAgents } from "../shell/features-in-use.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
+import { updateRepository } from "./update-repository.ts";
 
 interface AutoReviewDialogProps {
   readonly repository: Repository;
@@ -17,11 +17,8 @@ interface AutoReviewDialogProps {
 }
 
 /** Turns the automatic reviews of a repository on or off, and sets their limits. */
-export function AutoReviewDialog({
-  repository: { id, name, autoReview, testCommand },
-  onDone,
-  onClose,
-}: AutoReviewDialogProps): JSX.Element {
+export function AutoReviewDialog({ repository, onDone, onClose }: AutoReviewDialogProps): JSX.Element {
+  const { name, autoReview, testCommand } = repository;
   const [agentType, setAgentType] = useState(autoReview?.agentType ?? "");
   useCurrentLimits();
   const choices = agentChoices(agentType);
@@ -29,7 +26,7 @@ export function AutoReviewDialog({
   const submit = async ({ rounds, cost = "" }: Readonly<Record<string, string>>) => {
     const settings = { agentType, maxRounds: Number(rounds), ...(cost.trim() !== "" && { maxCost: cost.trim() }) };
     const body = { autoReview: agentType === "" ? null : settings };
-    await requested(() => rest.repositories.update({ repositoryId: id, body }), { maxCost: "The cost limit" });
+    await requested(() => updateRepository(repository, body), { maxCost: "The cost limit" });
     onDone();
   };
   return (

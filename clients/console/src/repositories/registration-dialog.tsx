@@ -15,6 +15,7 @@ import { Skeleton } from "../ui/status.tsx";
 import { PAGE, useCredentials } from "../ui/use-lists.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
 import { WorkerLabelsField } from "../ui/worker-labels-field.tsx";
+import { updateRepository } from "./update-repository.ts";
 
 const FIELD_NAMES = {
   folder: "The folder",
@@ -53,23 +54,25 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
     unneededFilters: filters = "",
   }: Readonly<Record<string, string>>) => {
     const lists = { workerLabels: parseLabels(labels), unneededFilters: parseLabels(filters) };
-    const { body } = await requested(
-      () => {
+    const saved = await requested(
+      async () => {
         if (repository === undefined) {
           const about = { ...(name === "" ? {} : { name }), ...(isFolder || credential === "" ? {} : { credential }) };
-          return rest.repositories.create({
-            body: { kind: kind as NewRepository["kind"], location: location.trim(), ...lists, ...about },
-          });
+          return (
+            await rest.repositories.create({
+              body: { kind: kind as NewRepository["kind"], location: location.trim(), ...lists, ...about },
+            })
+          ).body;
         }
         // Naming a credential takes a further permission, even if it is the same one.
         const access = credential === (repository.credential ?? "") ? {} : { credential: credential || null };
         // Sending an unchanged location would undo a move by somebody else.
         const place = location === repository.location ? {} : { location: location.trim() };
-        return rest.repositories.update({ repositoryId: repository.id, body: { name, ...lists, ...place, ...access } });
+        return updateRepository(repository, { name, ...lists, ...place, ...access });
       },
       { ...FIELD_NAMES, location: isFolder ? FIELD_NAMES.folder : FIELD_NAMES.url },
     );
-    onDone(body);
+    onDone(saved);
   };
   return (
     <Dialog title={repository === undefined ? "Add a repository" : `Edit ${repository.name}`} class="large" isForm onClose={onClose}>

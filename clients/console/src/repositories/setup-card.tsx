@@ -8,6 +8,7 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { saveFile } from "../page/save-file.ts";
 import { stored } from "../page/stored.ts";
+import { noteInput } from "../page/unsaved.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice } from "../ui/fields.tsx";
@@ -18,6 +19,7 @@ import { useLoaded } from "../ui/use-loaded.ts";
 import { SetupFields, setupInForm } from "./setup-fields.tsx";
 import { choice, chosen, isLoadingSources, reloadOffered } from "./source-choice.ts";
 import { Programs, TrustSetting } from "./trust.tsx";
+import { updateRepository } from "./update-repository.ts";
 
 /** IDs of the repositories whose programs the person has dismissed in this browser. Their sessions still offer them. */
 const dismissed = stored("console.dismissedPrograms", (json): unknown[] => (Array.isArray(json) ? json : []));
@@ -145,7 +147,7 @@ function SetupForm({ repository, proposal, consent, onDone, children }: SetupFor
   const save = (accepted?: RepositorySetup) => {
     const reviewed = { ...(accepted && setupPatch(accepted)), ...(proposal && { reviewedSetup: proposal.hash }) };
     const body = { ...(hasSettings && reviewed), ...(accepted && consent?.acceptance) };
-    return requested(() => rest.repositories.update({ repositoryId, body }), SETUP_LABELS);
+    return requested(() => updateRepository(repository, body), SETUP_LABELS);
   };
   const dismiss = async () => {
     if (hasSettings) await save();
@@ -199,7 +201,7 @@ function SetupForm({ repository, proposal, consent, onDone, children }: SetupFor
     </>
   );
   return (
-    <form class="setup-body" onSubmit={submit}>
+    <form class="setup-body" onSubmit={submit} onInput={noteInput}>
       {hasSettings && shownSettings}
       {consent !== undefined && (
         <div class="trust">

@@ -5,6 +5,7 @@ import { SandboxNote } from "../composer/sandbox-note.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { sessions } from "../gateway/sessions.ts";
 import { useShortcuts } from "../page/shortcuts.ts";
+import { continuesText } from "../page/typing.ts";
 import { Button } from "../ui/button.tsx";
 import { Key } from "../ui/key.tsx";
 import type { Answering } from "./answering.ts";
@@ -58,7 +59,7 @@ export function OptionButtons({ options, primary, selected, hasKeys, isDisabled,
   const press = (index: number) => (event: KeyboardEvent) => {
     // The text field has the focus afterwards, and would take the key.
     event.preventDefault();
-    if (!isDisabled) onChoose(index);
+    if (!isDisabled && !continuesText()) onChoose(index);
   };
   useShortcuts(Object.fromEntries(options.slice(0, hasKeys ? 9 : 0).map((_, index) => [String(index + 1), press(index)])));
   return (

@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from "preact";
-import { useEffect, useId, useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import { useEffect, useId, useLayoutEffect, useMemo } from "preact/hooks";
 import type { PendingRequest } from "#sdk";
 import type { Subject } from "../../../shared/request-subject.ts";
 import { FileDiff } from "../content/diff.tsx";
@@ -7,7 +7,9 @@ import { Markdown } from "../content/markdown/markdown.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { may } from "../gateway/client.ts";
 import { announce } from "../page/announce.ts";
+import { composerField } from "../page/drafts.ts";
 import { isStepping } from "../page/router.ts";
+import { isField } from "../page/typing.ts";
 import { ErrorBoundary } from "../ui/error-boundary.tsx";
 import { Problem } from "../ui/form.tsx";
 import { Icon } from "../ui/icon.tsx";
@@ -23,28 +25,22 @@ export function RequestCard({ request }: { request: PendingRequest }): JSX.Eleme
   const id = useId();
   const answering = useAnswering(request);
   const { card, isSending } = answering;
-  const wasInField = useRef(false);
   const subject = useMemo(() => (request.type === "permission_requested" ? subjectIn(request) : null), [request]);
   const isPlan = subject?.plan != null;
   const question = request.type === "question_requested" ? request.question : isPlan ? "Approve this plan?" : "May the agent do this?";
   useEffect(() => {
     announce(subject === null || isPlan ? `The agent asks: ${question}` : `The agent asks for permission: ${subject.text}`);
-    // Do not move the focus while the user is typing.
-    const { activeElement } = document;
-    const isInField = activeElement instanceof HTMLTextAreaElement;
-    const isTyping = isInField ? activeElement.value !== "" : activeElement instanceof HTMLInputElement;
-    if (isTyping || activeElement?.matches(".xterm *, [contenteditable]")) return;
-    wasInField.current = isInField;
-    card.current?.focus({ preventScroll: true });
+    // Also an empty field keeps the focus, because its first key may be on its way.
+    if (!isField(document.activeElement)) card.current?.focus({ preventScroll: true });
   }, [request.requestId]);
   // The cleanup of `useEffect` would run after `keepFocus` has chosen another control.
   useLayoutEffect(() => {
     const { current } = card;
-    return () => leave(current, wasInField.current);
+    return () => leave(current);
   }, [request.requestId]);
   useLayoutEffect(() => {
     // The next key belongs to the text field, also before the gateway has accepted the answer.
-    if (isSending) leave(card.current, wasInField.current);
+    if (isSending) leave(card.current);
   }, [isSending]);
   return (
     <section ref={card} class="request" aria-labelledby={id} tabIndex={-1}>
@@ -87,13 +83,13 @@ function Permission({ subject }: { subject: Subject }): JSX.Element {
   );
 }
 
-/** Moves the focus from a request to the text field, unless the person goes through the sessions with keys and was not there before. */
-function leave(card: HTMLElement | null, wasInField: boolean): void {
+/** Moves the focus from a request to the text field, unless the person goes through the sessions with keys. */
+function leave(card: HTMLElement | null): void {
   const { activeElement, body } = document;
   const isHere = activeElement === body || card?.contains(activeElement) === true;
   // On touch screens the keyboard would cover half of the page.
-  if (!isHere || (isStepping && !wasInField) || !matchMedia("(pointer: fine)").matches) return;
-  document.querySelector<HTMLElement>(".composer textarea")?.focus({ preventScroll: true });
+  if (!isHere || isStepping || !matchMedia("(pointer: fine)").matches) return;
+  composerField()?.focus({ preventScroll: true });
 }
 
 function answers(request: PendingRequest, answering: ReturnType<typeof useAnswering>): ComponentChildren {

@@ -5,7 +5,7 @@ import { visibleText } from "../content/visible-text.tsx";
 import { attachAgain, attachmentsOf, detach, filesOf } from "../gateway/attachments.ts";
 import { client } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
-import { draftOf, focusComposer } from "../page/drafts.ts";
+import { addToDraft, focusComposer } from "../page/drafts.ts";
 import { counted } from "../page/format.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Problem } from "../ui/form.tsx";
@@ -110,13 +110,8 @@ async function rewindTurn(sessionId: string, { id: turnId, start }: TurnView): P
     detach(attached);
     throw error;
   }
-  const draft = draftOf(sessionId);
-  if (draft.value === "") {
-    draft.value = start?.text ?? "";
-    filesOf(sessionId).value = [...filesOf(sessionId).value, ...attached];
-  } else {
-    detach(attached);
-  }
+  addToDraft(sessionId, start?.text ?? "");
+  filesOf(sessionId).value = [...filesOf(sessionId).value, ...attached];
   // The dialog that closes returns the focus first.
   setTimeout(focusComposer);
 }

@@ -1,10 +1,12 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import type { Room } from "#sdk";
 import { identity } from "../gateway/client.ts";
 import { displayName } from "../gateway/names.ts";
 import { rest } from "../gateway/rest.ts";
+import { ifUnchanged } from "../gateway/unchanged.ts";
 import { open } from "../page/router.ts";
+import { markUnsaved } from "../page/unsaved.ts";
 import { PageFrame } from "../shell/page-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
@@ -40,7 +42,11 @@ function Editor({ room }: { room: Room | null }): JSX.Element {
   // A new room exists even if one of its invitations fails.
   const [stored, setStored] = useState(room);
   const { run, isBusy, problem } = useAction();
-  const change = (changes: Partial<Draft>) => setDraft((before) => ({ ...before, ...changes }));
+  const form = useRef<HTMLFormElement>(null);
+  const change = (changes: Partial<Draft>) => {
+    markUnsaved(form.current);
+    setDraft((before) => ({ ...before, ...changes }));
+  };
   const back = room === null ? ({ page: "rooms" } as const) : ({ page: "room", roomId: room.id } as const);
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
@@ -51,7 +57,7 @@ function Editor({ room }: { room: Room | null }): JSX.Element {
   };
   return (
     <PageFrame title={room === null ? "New room" : `Edit ${room.name}`} back={back}>
-      <form class="editor" onSubmit={submit}>
+      <form ref={form} class="editor" onSubmit={submit}>
         <NameFields draft={draft} onChange={change} isNew={stored === null} />
         <AccessFields draft={draft} onChange={change} />
         <EventsField events={draft.events} onChange={(events) => change({ events })} />
@@ -78,7 +84,8 @@ async function save(draft: Draft, room: Room | null, onCreated: (room: Room) => 
   for (const userId of draft.members) if (!known.includes(userId)) await rest.rooms.invite({ roomId, userId });
   if (room === null) return;
   const body = roomPatch(withoutInvitations, room);
-  if (Object.keys(body).length > 0) await rest.rooms.update({ roomId, body });
+  if (Object.keys(body).length > 0)
+    await rest.rooms.update({ roomId, body, ...(await ifUnchanged(room, rest.rooms.read({ roomId }), body)) });
   for (const userId of known) if (!draft.members.includes(userId)) await rest.rooms.uninvite({ roomId, userId });
 }
 

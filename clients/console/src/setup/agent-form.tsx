@@ -6,8 +6,10 @@ import { parseLabels } from "../../../shared/worker-labels.ts";
 import { loadAgents } from "../gateway/agents.ts";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { ifUnchanged } from "../gateway/unchanged.ts";
 import { prefer } from "../page/preferences.ts";
 import { open, route } from "../page/router.ts";
+import { markSaved, noteInput } from "../page/unsaved.ts";
 import { Button } from "../ui/button.tsx";
 import { Field, Problem, useAction } from "../ui/form.tsx";
 import { Link } from "../ui/link.tsx";
@@ -15,6 +17,7 @@ import { requested } from "../ui/requested.ts";
 import { Dot } from "../ui/status.tsx";
 import { WorkerLabelsField } from "../ui/worker-labels-field.tsx";
 import { PriceFields, readPrice } from "../usage/price-fields.tsx";
+import { storedDefinition } from "./definitions.ts";
 
 const FIELD_NAMES = {
   apiKey: "The key",
@@ -61,7 +64,8 @@ interface AgentFormProps {
 export function AgentForm({ target, heading, definitionOf, before, alternative, children }: AgentFormProps): JSX.Element {
   const { agentType, stored } = target;
   const form = useRef<HTMLFormElement>(null);
-  const exists = useRef(stored !== undefined);
+  /** The stored agent on which the fields are based. */
+  const base = useRef(stored);
   const first = useAction();
   const last = useAction();
   const [failure, setFailure] = useState<string | null>(null);
@@ -75,9 +79,15 @@ export function AgentForm({ target, heading, definitionOf, before, alternative, 
     const { workerLabels: _stored, ...definition } = definitionOf(data);
     const workerLabels = parseLabels(String(data.get("workerLabels") ?? ""));
     const body = { ...definition, ...(workerLabels.length > 0 && { workerLabels }), ...(pricing === undefined ? {} : { pricing }) };
+    const { current: shown } = base;
+    const reading = async () => {
+      const { body: agent, etag } = await rest.agents.read({ agentType });
+      return { body: storedDefinition(agent), etag };
+    };
     // A new agent must not replace one that somebody else has added meanwhile.
-    await requested(() => rest.agents.write({ agentType, body, ...(exists.current ? {} : { ifNoneMatch: "*" }) }), FIELD_NAMES);
-    exists.current = true;
+    const condition = shown === undefined ? { ifNoneMatch: "*" } : await ifUnchanged(shown, reading(), { ...shown, ...body });
+    base.current = storedDefinition((await requested(() => rest.agents.write({ agentType, body, ...condition }), FIELD_NAMES)).body);
+    markSaved(form.current);
     await loadAgents();
     const { ready, message = "" } = (await rest.agents.check({ agentType })).body;
     if (!ready) return setFailure(message);
@@ -99,7 +109,7 @@ export function AgentForm({ target, heading, definitionOf, before, alternative, 
       <header>
         <h2 dir="auto">{stored?.title ?? heading}</h2>
       </header>
-      <form ref={form} class="setup-form" onSubmit={submit}>
+      <form ref={form} class="setup-form" onSubmit={submit} onInput={noteInput}>
         {children}
         {stored === undefined && before === undefined && may("billing:write") && (
           <details>

@@ -1,4 +1,4 @@
-import type { ListedModel, NewAgent } from "#sdk";
+import type { Agent, ListedModel, NewAgent } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 
 /** Maximum length of `NewAgent.models`. */
@@ -6,6 +6,11 @@ const MAX_MODELS = 100;
 /** Range of `contextTokens`. */
 const MIN_CONTEXT = 2000;
 const MAX_CONTEXT = 100_000_000;
+
+/** Returns an agent of the tenant as its form shows it. Pure. */
+export function storedDefinition({ title, definition }: Pick<Agent, "title" | "definition">): NewAgent {
+  return { title, ...definition };
+}
 
 /** Returns the base of an API. Providers often show the URL of a request instead. Pure. */
 export function baseUrlOf(typed: string): string {

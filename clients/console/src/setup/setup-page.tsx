@@ -9,7 +9,7 @@ import { Skeleton } from "../ui/status.tsx";
 import { useAgents } from "../ui/use-lists.ts";
 import type { Target } from "./agent-form.tsx";
 import { COMMAND, CommandTile, ProgramTile, ProviderTile, usePrograms, WhomToAsk } from "./choices.tsx";
-import { freeAgentType } from "./definitions.ts";
+import { freeAgentType, storedDefinition } from "./definitions.ts";
 import { ModelForm } from "./model-form.tsx";
 import { CommandForm, ProgramForm } from "./program-form.tsx";
 import { PROVIDERS, providerOf } from "./providers.ts";
@@ -78,7 +78,7 @@ function StoredAgent({ agents, programs, agentType }: ContentProps & { agentType
   const { definition, title } = agents.find((agent) => agent.agentType === agentType) ?? {};
   if (definition === undefined || title === undefined)
     return <p class="soft">This agent does not exist, or only the operator of the gateway can change it.</p>;
-  const target: Target = { agentType, stored: { title, ...definition } };
+  const target: Target = { agentType, stored: storedDefinition({ title, definition }) };
   const program = programs.find(({ id }) => id === definition.programId);
   if (definition.model !== undefined) return <ModelForm target={target} provider={providerOf(definition)} />;
   return program === undefined ? <CommandForm target={target} /> : <ProgramForm target={target} program={program} />;

@@ -12,7 +12,7 @@ const SHORTCUTS: [keys: string[], effect: string][] = [
   [["Enter"], "Send"],
   [["Shift", "Enter"], "New line"],
   [["Ctrl", "Enter"], "Send as the next task while the agent works"],
-  [["1", "…", "9"], "Choose an answer of the open request"],
+  [["1", "…", "9"], "Choose an answer of the open request; in the text field, press Esc first"],
   [["Esc", "Esc"], "Stop the turn"],
   [["Alt", "↑"], "Turn before"],
   [["Alt", "↓"], "Turn after"],

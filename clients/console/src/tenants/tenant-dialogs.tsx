@@ -4,6 +4,7 @@ import type { OwnerInvitation, Tenant } from "#sdk";
 import { OneTimeDialog, OneTimeText } from "../content/one-time-text.tsx";
 import { identity } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { ifUnchanged } from "../gateway/unchanged.ts";
 import { formatDate } from "../page/format.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
@@ -29,7 +30,8 @@ export function TenantDialog({ tenant, onDone, onClose }: EditProps): JSX.Elemen
     const tenantId = tenant?.id ?? id.trim();
     const body = { name: name.trim() || tenantId, note: note.trim() };
     if (tenant === undefined) return onDone((await requested(() => rest.tenants.create({ body: { id: tenantId, ...body } }))).body);
-    await requested(() => rest.tenants.update({ tenantId, body }));
+    const condition = await ifUnchanged(tenant, rest.tenants.read({ tenantId }), body);
+    await requested(() => rest.tenants.update({ tenantId, body, ...condition }));
     onDone();
   };
   return (

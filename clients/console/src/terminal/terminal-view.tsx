@@ -1,3 +1,4 @@
+import { isWriting } from "../page/typing.ts";
 import "@xterm/xterm/css/xterm.css";
 import "../styles/terminal.css";
 import type { JSX } from "preact";
@@ -52,7 +53,7 @@ export function TerminalView({
     terminal.xterm.textarea?.setAttribute("aria-label", `${name}. F6 leaves the terminal.`);
   }, [terminal, exitCode, forScreenReader, name]);
   useLayoutEffect(() => {
-    if (focusRequest !== 0 && isShown) terminal?.xterm.focus();
+    if (focusRequest !== 0 && isShown && !isWriting()) terminal?.xterm.focus();
   }, [terminal, focusRequest]);
   const press = (data: string) => {
     const isApplication = terminal?.xterm.modes.applicationCursorKeysMode === true;

@@ -1,5 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useId, useLayoutEffect, useRef } from "preact/hooks";
+import { hasUnsaved, mayDiscard } from "../page/unsaved.ts";
 import { Button } from "./button.tsx";
 import { Icon } from "./icon.tsx";
 
@@ -26,22 +27,26 @@ export function Dialog({ title, onClose, isForm = false, class: className = "", 
     // The focus returns to where it was.
     return () => current?.close();
   }, []);
+  const close = () => mayDiscard(element.current) && onClose?.();
   const cancel = (event: Event) => {
     event.preventDefault();
-    onClose?.();
+    close();
+  };
+  const press = (event: KeyboardEvent) => {
+    // Browsers do not let a page prevent the second of two cancellations.
+    if (event.key === "Escape" && !event.defaultPrevented && hasUnsaved(element.current)) cancel(event);
   };
   const click = ({ target }: MouseEvent) => {
     // The dialog itself is hit only beside its content.
-    if (target === element.current && !isForm) onClose?.();
+    if (target === element.current && !isForm) close();
   };
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the browser closes dialogs with Escape
-    <dialog ref={element} class={`dialog ${className}`} aria-labelledby={id} onCancel={cancel} onClick={click}>
+    <dialog ref={element} class={`dialog ${className}`} aria-labelledby={id} onCancel={cancel} onClick={click} onKeyDown={press}>
       <div class="dialog-content">
         <header>
           <h2 id={id}>{title}</h2>
           {onClose !== undefined && (
-            <Button variant="icon" aria-label="Close" onClick={onClose}>
+            <Button variant="icon" aria-label="Close" onClick={close}>
               <Icon name="close" size={18} />
             </Button>
           )}

@@ -11,15 +11,25 @@ interface EditFieldProps {
   /** Called with a changed text, before `onClose`. */
   readonly onSave: (text: string) => void;
   readonly onClose: () => void;
+  /** Called with the text as it is, if the field leaves the page while it is open. */
+  readonly onRemoved?: (text: string) => void;
 }
 
 /** A field that takes the place of a text. Enter and leaving it save the change, Escape discards it. */
-export function EditField({ label, text, maxLength, isLong = false, onSave, onClose }: EditFieldProps): JSX.Element {
+export function EditField({ label, text, maxLength, isLong = false, onSave, onClose, onRemoved }: EditFieldProps): JSX.Element {
   const field = useRef<HTMLInputElement & HTMLTextAreaElement>(null);
   // Browsers report that a field loses the focus also when it is removed.
   const isClosed = useRef(false);
-  // At once, so that no key is lost, nor taken for a shortcut.
-  useLayoutEffect(() => field.current?.select(), []);
+  useLayoutEffect(() => {
+    const { current } = field;
+    // At once, so that no key is lost, nor taken for a shortcut.
+    current?.select();
+    return () => {
+      if (isClosed.current || onRemoved === undefined) return;
+      isClosed.current = true;
+      onRemoved(current?.value ?? text);
+    };
+  }, []);
   const close = (isSaved: boolean) => {
     if (isClosed.current) return;
     isClosed.current = true;

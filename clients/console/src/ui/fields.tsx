@@ -1,4 +1,5 @@
 import type { ComponentChildren, JSX } from "preact";
+import { useState } from "preact/hooks";
 import { Field } from "./form.tsx";
 import { Select } from "./select.tsx";
 
@@ -33,7 +34,22 @@ interface TextFieldProps {
 
 /** A labelled text field that reports each change. */
 export function TextField({ label, value, hint, onChange, input }: TextFieldProps): JSX.Element {
-  return <Field label={label} hint={hint} value={value} onInput={({ currentTarget }) => onChange(currentTarget.value)} {...input} />;
+  // The owner may correct a number. Doing that between two keys would change what the person types.
+  const [typed, setTyped] = useState<string | null>(null);
+  const change = (text: string) => {
+    if (input?.type === "number") setTyped(text);
+    onChange(text);
+  };
+  return (
+    <Field
+      label={label}
+      hint={hint}
+      value={typed ?? value}
+      onInput={({ currentTarget }) => change(currentTarget.value)}
+      onBlur={() => setTyped(null)}
+      {...input}
+    />
+  );
 }
 
 /** Fields beside each other where there is room. */

@@ -1,5 +1,6 @@
 import type { ComponentChildren, InputHTMLAttributes, JSX } from "preact";
 import { useId, useState } from "preact/hooks";
+import { markSaved, noteInput } from "../page/unsaved.ts";
 import { Button } from "./button.tsx";
 
 interface FormProps {
@@ -16,11 +17,15 @@ export function Form({ action, onSubmit, isDisabled, children }: FormProps): JSX
   const { run, isBusy, problem } = useAction();
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
-    const data = new FormData(event.currentTarget as HTMLFormElement);
-    run(() => onSubmit(valuesOf(data), data));
+    const form = event.currentTarget as HTMLFormElement;
+    const data = new FormData(form);
+    run(async () => {
+      await onSubmit(valuesOf(data), data);
+      markSaved(form);
+    });
   };
   return (
-    <form onSubmit={submit}>
+    <form onSubmit={submit} onInput={noteInput}>
       {children}
       <Problem message={problem} />
       <Button type="submit" variant="primary" size="wide" disabled={isBusy || isDisabled}>

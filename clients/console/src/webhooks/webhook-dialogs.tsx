@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import type { Webhook, WebhookWithSecret } from "#sdk";
 import { rest } from "../gateway/rest.ts";
+import { ifUnchanged } from "../gateway/unchanged.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Checkbox, Field, Form } from "../ui/form.tsx";
@@ -44,7 +45,8 @@ export function WebhookDialog({ webhook, onDone, onClose }: EditProps): JSX.Elem
       onDone((await requested(() => rest.webhooks.create({ body }))).body);
     } else {
       const body = { url: url.trim(), types, description: about === "" ? null : about };
-      await requested(() => rest.webhooks.update({ webhookId: webhook.id, body }));
+      const condition = await ifUnchanged(webhook, rest.webhooks.read({ webhookId: webhook.id }), body);
+      await requested(() => rest.webhooks.update({ webhookId: webhook.id, body, ...condition }));
       onDone();
     }
   };

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import type { Automation, AutomationReport, AutomationTrigger, CatchUpPolicy, GithubPostKind, OverlapPolicy } from "#sdk";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import { policyText, retentionOf, tenantPolicyText } from "../../../../shared/retention.ts";
@@ -7,8 +7,10 @@ import { agentChoicesOf } from "../../../../shared/sandbox-notes.ts";
 import { SandboxNote } from "../../composer/sandbox-note.tsx";
 import { hasPrices } from "../../gateway/agents.ts";
 import { rest } from "../../gateway/rest.ts";
+import { ifUnchanged } from "../../gateway/unchanged.ts";
 import { AdvanceFields } from "../../landings/advance-fields.tsx";
 import { open, route } from "../../page/router.ts";
+import { markUnsaved, mayDiscard } from "../../page/unsaved.ts";
 import { RetentionDialog } from "../../retention/retention-dialog.tsx";
 import { RetentionFields } from "../../retention/retention-fields.tsx";
 import { PageFrame } from "../../shell/page-frame.tsx";
@@ -99,15 +101,20 @@ function Editor({ automation }: { automation: Automation | null }): JSX.Element 
   const [isPreviewing, setPreviewing] = useState(false);
   const agents = useAgents().value ?? [];
   const projects = useProjects().value ?? [];
-  const change = (changes: Partial<Draft>) => setDraft((before) => ({ ...before, ...changes }));
+  const form = useRef<HTMLFormElement>(null);
+  const change = (changes: Partial<Draft>) => {
+    markUnsaved(form.current);
+    setDraft((before) => ({ ...before, ...changes }));
+  };
   const back = automation === null ? ({ page: "automations" } as const) : ({ page: "automation", automationId: automation.id } as const);
   const placeholders = ["time", ...new Set(draft.triggers.flatMap(({ type }) => PLACEHOLDERS[type]))];
   const save = async () => {
-    const { id } = await requested(async () =>
-      automation === null
-        ? (await rest.automations.create({ body: newAutomation(draft) })).body
-        : (await rest.automations.update({ automationId: automation.id, body: automationPatch(draft, automation) })).body,
-    );
+    const { id } = await requested(async () => {
+      if (automation === null) return (await rest.automations.create({ body: newAutomation(draft) })).body;
+      const [automationId, body] = [automation.id, automationPatch(draft, automation)];
+      const condition = await ifUnchanged(automation, rest.automations.read({ automationId }), body);
+      return (await rest.automations.update({ automationId, body, ...condition })).body;
+    });
     chosenExample.value = null;
     open({ page: "automation", automationId: id }, true);
   };
@@ -125,11 +132,11 @@ function Editor({ automation }: { automation: Automation | null }): JSX.Element 
           <ExampleCards
             label="Begin with an example"
             examples={EXAMPLES}
-            onChoose={(example) => setDraft(automationDraft(example.automation))}
+            onChoose={(example) => mayDiscard() && setDraft(automationDraft(example.automation))}
           />
         </section>
       )}
-      <form class="editor" onSubmit={submit}>
+      <form ref={form} class="editor" onSubmit={submit}>
         <TextField
           label="Name"
           value={draft.name}

@@ -42,7 +42,7 @@ test("a workflow is the same after it was opened and saved", () => {
 
 test("an automation without extras has no empty fields", () => {
   expect(newAutomation(automationDraft({ name: " Review ", prompt: "Review." }))).toEqual({
-    ...{ name: "Review", prompt: "Review.", session: "new", triggers: [], report: "never", catchUp: "one" },
+    ...{ name: "Review", prompt: "Review.", session: "new", triggers: [], report: "always", catchUp: "one" },
     timeoutMinutes: 60,
     policy: {},
   });

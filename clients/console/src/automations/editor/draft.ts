@@ -28,6 +28,8 @@ export interface StepDraft {
   readonly key: string;
   readonly type: AutomationStep["type"];
   readonly name: string;
+  /** Name by which other steps refer to it, while `name` is empty or that of another step. */
+  readonly alias?: string | undefined;
   readonly start: Start;
   /** The prompt of an agent, or the question to a person. */
   readonly text: string;
@@ -70,7 +72,7 @@ export const EMPTY: Draft = {
   limits: runLimitsDraft({}),
   github: githubDraft(),
   ...{ name: "", isWorkflow: false, prompt: "", steps: [], agentType: "", projectId: "", session: "new", triggers: [], webhookSecret: "" },
-  ...{ report: "never", overlap: "", catchUp: "one", timeoutMinutes: 60, maxCost: "" },
+  ...{ report: "always", overlap: "", catchUp: "one", timeoutMinutes: 60, maxCost: "" },
 };
 
 /** Returns an automation, or an example of one, for the editor. Pure. */

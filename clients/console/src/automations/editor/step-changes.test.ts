@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { automationDraft, type StepDraft } from "./draft.ts";
-import { moveStep, removeStep, renameStep } from "./step-changes.ts";
+import { automationDraft, type Draft, type StepDraft } from "./draft.ts";
+import { moveStep, removeStep, renameStep, withFittingSettings } from "./step-changes.ts";
 
 const STEPS = automationDraft({
   name: "x",
@@ -15,9 +15,30 @@ const shape = (steps: readonly StepDraft[]) => steps.map(({ name, start, continu
 
 test("a renamed step keeps its references", () => {
   expect(shape(renameStep(STEPS, "plan", "idea"))[2]).toEqual(["work", ["idea"], "idea", "Follow {{steps.idea.result}}"]);
-  // While the person has deleted the name, nothing refers to nothing.
-  const nameless = renameStep(STEPS, "plan", "");
-  expect(shape(renameStep(nameless, "plan", "idea"))[2]).toEqual(shape(STEPS)[2]);
+});
+
+test.each([[["chec", "check", "check_2"]], [["", "check_2"]]])("a name that passes through %j changes only its own references", (names) => {
+  const quoting = STEPS.map((step) => ({ ...step, text: "{{steps.plan.result}} {{steps.check.result}}" }));
+  const renamed = names.reduce((steps, name) => renameStep(steps, "plan", name), quoting);
+  expect(shape(renamed)[2]).toEqual(["work", ["check_2"], "check_2", "{{steps.check_2.result}} {{steps.check.result}}"]);
+});
+
+test("a mode is dropped wherever the agent changes", () => {
+  const settings = { modeId: "plan" };
+  const steps = STEPS.map((step) => ({ ...step, settings, agentType: step.name === "check" ? "own" : "" }));
+  const before = { ...automationDraft({ name: "x", agentType: "coding", settings }), steps };
+  const modes = (changes: Partial<Draft>) => {
+    const after = { ...before, ...withFittingSettings(before, changes, ({ agentType }) => agentType) };
+    return [after, ...after.steps].map((each) => each.settings !== null);
+  };
+  expect(modes({ prompt: "More." })).toEqual([true, true, true, true]);
+  expect(modes({ agentType: "echo" })).toEqual([false, false, true, false]);
+  expect(modes({ steps: steps.map((step) => (step.name === "plan" ? { ...step, agentType: "echo" } : step)) })).toEqual([
+    true,
+    false,
+    true,
+    false,
+  ]);
 });
 
 test("nothing refers to a removed step", () => {

@@ -5,7 +5,7 @@ import { Choice, FieldRow, TextField } from "../../ui/fields.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { freeName, type Start, type StepDraft } from "./draft.ts";
 import { SettingsField } from "./settings-field.tsx";
-import { moveStep, removeStep, renameStep } from "./step-changes.ts";
+import { moveStep, removeStep, renameStep, stepAgentType } from "./step-changes.ts";
 import { TemplateField } from "./template-field.tsx";
 
 const STEP_KINDS = { agent: "An agent works", approval: "A person decides" };
@@ -68,13 +68,6 @@ export function StepsField({ steps, usualAgent, agents, placeholders, onChange }
       </p>
     </>
   );
-}
-
-/** Returns the agent that a step names itself, or through the step whose session it continues; empty if there is none. */
-function stepAgentType(step: StepDraft, earlier: readonly StepDraft[]): string {
-  const index = earlier.findIndex(({ name }) => name === step.continues);
-  const continued = earlier[index];
-  return continued === undefined ? step.agentType : stepAgentType(continued, earlier.slice(0, index));
 }
 
 interface StepFieldsProps {

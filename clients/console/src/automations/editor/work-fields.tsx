@@ -5,6 +5,7 @@ import { Switch } from "../../ui/switch.tsx";
 import { useRepositories } from "../../ui/use-lists.ts";
 import { automationDraft, type Draft } from "./draft.ts";
 import { SettingsField } from "./settings-field.tsx";
+import { withFittingSettings } from "./step-changes.ts";
 import { AgentChoice, StepsField } from "./steps-field.tsx";
 import { TemplateField } from "./template-field.tsx";
 
@@ -24,15 +25,17 @@ interface WorkFieldsProps {
 }
 
 /** What agents do in a run, and where. */
-export function WorkFields({ draft, placeholders, agents, projects, onChange }: WorkFieldsProps): JSX.Element {
+export function WorkFields({ draft, placeholders, agents, projects, onChange: report }: WorkFieldsProps): JSX.Element {
   const { isWorkflow, prompt, steps, agentType, projectId, session, review } = draft;
-  const agent =
-    agentType || (projects.find(({ id }) => id === projectId)?.agentType ?? agents.find((each) => each.isDefault)?.agentType ?? "");
+  const usualAgent = (of: Draft) =>
+    of.agentType || (projects.find(({ id }) => id === of.projectId)?.agentType ?? agents.find((each) => each.isDefault)?.agentType ?? "");
+  const agent = usualAgent(draft);
+  const onChange = (changes: Partial<Draft>) => report(withFittingSettings(draft, changes, usualAgent));
   const choose = (kind: keyof typeof KINDS) => {
     // The task becomes the first step.
     const first = automationDraft({ name: "", steps: [{ type: "agent", name: "work", prompt }] }).steps;
-    onChange({ isWorkflow: kind === "workflow", steps: steps.length === 0 ? first : steps });
-    onChange(kind === "review" ? { review: review ?? { repositoryId: "" }, session: "new" } : { review: null });
+    const reviewed: Partial<Draft> = kind === "review" ? { review: review ?? { repositoryId: "" }, session: "new" } : { review: null };
+    onChange({ isWorkflow: kind === "workflow", steps: steps.length === 0 ? first : steps, ...reviewed });
   };
   return (
     <section>

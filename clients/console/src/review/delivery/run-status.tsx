@@ -11,6 +11,7 @@ import { now } from "../../page/clock.ts";
 import { countdown } from "../../page/format.ts";
 import { open } from "../../page/router.ts";
 import { saveFile } from "../../page/save-file.ts";
+import { isWriting } from "../../page/typing.ts";
 import { Button } from "../../ui/button.tsx";
 import { Failure } from "../../ui/failure.tsx";
 import { Problem, useAction } from "../../ui/form.tsx";
@@ -104,7 +105,7 @@ export function Remedies({ session, ways, changes, failure, onRetry, onSwitch, o
       <Problem message={problem} />
       {isDiverged && <p class="warning">Replacing the branch removes the commits that this session does not contain.</p>}
       <TakenBranch session={session} error={error} onRenamed={() => onRetry()} />
-      <div class="dialog-actions" ref={focusFirst}>
+      <div class="dialog-actions" ref={takeFocus} tabIndex={-1}>
         {offered.map(({ remedy, label, action }, index) => (
           <Button
             key={remedy}
@@ -125,9 +126,9 @@ export function Remedies({ session, ways, changes, failure, onRetry, onSwitch, o
   );
 }
 
-/** Takes the focus from the button that has started the delivery, which is gone. */
-function focusFirst(element: HTMLElement | null): void {
-  element?.querySelector<HTMLElement>("button:not(.danger)")?.focus();
+/** Takes the focus from the button that has started the delivery, which is gone. No remedy gets it, because a late Enter would choose it. */
+function takeFocus(element: HTMLElement | null): void {
+  if (!isWriting()) element?.focus();
 }
 
 /** Downloads changes as a patch. @throws GatewayError */

@@ -5,6 +5,7 @@ import type { ChangedFile, DiffHunk, NewDiscard } from "#sdk";
 import type { SessionView } from "#sdk/view";
 import { EditorItems } from "../../content/editor-items.tsx";
 import { rest } from "../../gateway/rest.ts";
+import { isWriting } from "../../page/typing.ts";
 import { Button } from "../../ui/button.tsx";
 import { Drawing, Icon } from "../../ui/icon.tsx";
 import { Menu, MenuItem } from "../../ui/menu.tsx";
@@ -77,7 +78,7 @@ export function LastDiscard({ view }: { view: SessionView }): JSX.Element {
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
     // The button that had the focus disappears with its changes.
-    if (isExpected) element.current?.querySelector("button")?.focus({ preventScroll: true });
+    if (isExpected && !isWriting()) element.current?.querySelector("button")?.focus({ preventScroll: true });
     isExpected = false;
   }, [last]);
   return (

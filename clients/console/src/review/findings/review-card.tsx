@@ -1,3 +1,4 @@
+import { isWriting } from "../../page/typing.ts";
 import type { Reloadable } from "../../ui/use-loaded.ts";
 import "../../styles/findings.css";
 import type { JSX } from "preact";
@@ -80,12 +81,12 @@ export function ReviewCard({ session, reviews: loaded, isBrief = false }: Review
     if (isBrief || location.search !== findingsRoute(sessionId).query) return;
     setChosenId(undefined);
     card.current?.scrollIntoView({ block: "start" });
-    card.current?.focus({ preventScroll: true });
+    if (!isWriting()) card.current?.focus({ preventScroll: true });
   }, [route.value, review === undefined]);
   const changed = () => {
     reload();
     // The focused button is about to disappear.
-    card.current?.focus({ preventScroll: true });
+    if (!isWriting()) card.current?.focus({ preventScroll: true });
   };
   const act = (request: PromiseLike<unknown>) => run(async () => request.then(changed));
   if (failure !== null) return isBrief ? null : <Failure message={`Reviews were not loaded. ${failure.message}`} onRetry={reload} />;
