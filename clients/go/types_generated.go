@@ -8118,6 +8118,9 @@ type NewAgent struct {
 	Keys map[string]string `json:"keys,omitzero"`
 	// Price of the agent's turns, which is stored in `prices` of the budget. Requires `billing:write`. Without it, a stored price stays.
 	Pricing *AgentPricing `json:"pricing,omitzero"`
+	// True to test the agent with its new keys first, which takes up to 25 seconds and requires `session:create`. If it does not answer, the
+	// request fails with `CONFLICT` and stores nothing.
+	Test *bool `json:"test,omitzero"`
 }
 
 // AgentSignInRequest: Request to sign an agent in.

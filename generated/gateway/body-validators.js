@@ -239,8 +239,6 @@ const schema_4c678271dd69 = {"type":"object","properties":{"permissions":{"type"
 
 const schema_5156802085c9 = {"type":"string","enum":["never","always","findings"]};
 
-const schema_51b893686c53 = {"type":"object","properties":{"api":{"type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"$ref":"spec://protocol/#/$defs/AgentModelName"},"deployment":{"type":"string","minLength":1,"maxLength":200},"contextTokens":{"type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"$ref":"spec://protocol/#/$defs/CredentialName"},"secretHeaders":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"instructions":{"type":"string","maxLength":10000},"programId":{"type":"string","minLength":1,"maxLength":100},"command":{"type":"string","minLength":1,"maxLength":4096},"args":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/AgentValue"},"maxItems":200},"authMethod":{"type":"string","maxLength":200},"env":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentValue"}},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"},"maxItems":50},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"defaultSettings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"default":{"type":"boolean"},"key":{"type":"string","minLength":1,"maxLength":16384,"format":"password"},"keys":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentSecret"}},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"}},"required":[]};
-
 const schema_64166388ae46 = {"type":"string","enum":["folder","remote","pull_request"]};
 
 const schema_7435901a9386 = {"type":"string","enum":["skip","queue","allow"]};
@@ -266,6 +264,8 @@ const schema_b287c5f549b7 = {"type":"string","enum":["branch","merge","apply"]};
 const schema_c1090c707069 = {"type":"object","properties":{"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"agentType":{"$ref":"spec://protocol/#/$defs/AgentType"},"name":{"$ref":"spec://protocol/#/$defs/SessionName"},"visibility":{"$ref":"spec://protocol/#/$defs/SessionVisibility"},"projectId":{"$ref":"spec://protocol/#/$defs/ProjectId"},"repository":{"anyOf":[{"$ref":"spec://protocol/#/$defs/RepositoryReference"},{"type":"null"}]},"source":{"$ref":"spec://protocol/#/$defs/SourceReference"},"branchHint":{"$ref":"spec://protocol/#/$defs/SessionName"},"settings":{"$ref":"spec://protocol/#/$defs/SettingValues","x-max-json-bytes":32768},"metadata":{"type":"object","additionalProperties":true,"x-max-json-bytes":16384},"instructions":{"$ref":"spec://protocol/#/$defs/SessionInstructions"},"mcpServers":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/McpServerConfig"}},"mcpServerNames":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/McpServerName"},"maxItems":20},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20},"outputSchema":{"type":"object","additionalProperties":true,"x-max-json-bytes":65536},"maxCorrections":{"type":"integer","minimum":0,"maximum":5,"default":2},"permissions":{"type":"string","enum":["reject","allow","ask"],"default":"reject"},"questions":{"type":"string","enum":["dismiss","ask"],"default":"dismiss"},"timeLimitMs":{"type":"integer","minimum":1,"maximum":43200000,"default":3600000}},"required":["text"]};
 
 const schema_c250f6aa36c8 = {"type":"object","properties":{"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"confirmUnread":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"task":{"$ref":"spec://protocol/#/$defs/LandingTask"},"after":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/SessionId"},"maxItems":20},"job":{"$ref":"spec://protocol/#/$defs/LandingJob"},"way":{"$ref":"spec://protocol/#/$defs/LandingWay"},"maxRounds":{"type":"integer","minimum":0,"maximum":20,"default":3},"maxCost":{"$ref":"spec://protocol/#/$defs/CreditAmount"},"maxMinutes":{"type":"integer","minimum":1,"maximum":1440},"reviewer":{"$ref":"spec://protocol/#/$defs/AgentType"},"skipReview":{"type":"boolean"},"changesTests":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ChangeableTests"},"maxItems":100},"permissions":{"type":"string","enum":["routine","ask","allow","reject"],"default":"routine"},"stopBeforeMerge":{"type":"boolean","default":false},"allowNoChecks":{"type":"boolean","default":false},"bots":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ReviewerName"},"maxItems":20},"commitMessage":{"type":"string","minLength":1,"maxLength":65536},"title":{"$ref":"spec://protocol/#/$defs/GithubTitle"},"body":{"$ref":"spec://protocol/#/$defs/GithubText"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
+
+const schema_c85bb902a502 = {"type":"object","properties":{"api":{"type":"string","enum":["ensemble","openai","openai-responses","anthropic","gemini","azure","openrouter","ollama","llama.cpp"]},"url":{"type":"string","maxLength":2000,"pattern":"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},"model":{"$ref":"spec://protocol/#/$defs/AgentModelName"},"deployment":{"type":"string","minLength":1,"maxLength":200},"contextTokens":{"type":"integer","minimum":2000,"maximum":100000000},"outputTokens":{"type":"integer","minimum":1,"maximum":10000000},"reasoningEffort":{"$ref":"spec://protocol/#/$defs/ReasoningEffort"},"models":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/ModelChoice"},"maxItems":100},"apiKey":{"$ref":"spec://protocol/#/$defs/CredentialName"},"secretHeaders":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/CredentialName"}},"tools":{"type":"array","items":{"type":"string","enum":["files","run","mcp"]},"maxItems":3},"instructions":{"type":"string","maxLength":10000},"programId":{"type":"string","minLength":1,"maxLength":100},"command":{"type":"string","minLength":1,"maxLength":4096},"args":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/AgentValue"},"maxItems":200},"authMethod":{"type":"string","maxLength":200},"env":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentValue"}},"credentials":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/CredentialName"},"maxItems":50},"title":{"$ref":"spec://protocol/#/$defs/AgentTitle"},"description":{"type":"string","maxLength":1000},"defaultSettings":{"$ref":"spec://protocol/#/$defs/SettingValues"},"workerLabels":{"$ref":"spec://protocol/#/$defs/WorkerLabels"},"default":{"type":"boolean"},"key":{"type":"string","minLength":1,"maxLength":16384,"format":"password"},"keys":{"type":"object","additionalProperties":{"$ref":"spec://protocol/#/$defs/AgentSecret"}},"pricing":{"$ref":"spec://protocol/#/$defs/AgentPricing"},"test":{"type":"boolean"}},"required":[]};
 
 const schema_ca30926f3506 = {"type":"string","enum":["inbox","email","push","webhook"]};
 
@@ -10997,7 +10997,7 @@ validate_whole_NewAgent.errors = [{instancePath:instancePath+"/api",schemaPath:"
 return false;
 }
 if(!(((((((((data0 === "ensemble") || (data0 === "openai")) || (data0 === "openai-responses")) || (data0 === "anthropic")) || (data0 === "gemini")) || (data0 === "azure")) || (data0 === "openrouter")) || (data0 === "ollama")) || (data0 === "llama.cpp"))){
-validate_whole_NewAgent.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema_51b893686c53.properties.api.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_NewAgent.errors = [{instancePath:instancePath+"/api",schemaPath:"#/properties/api/enum",keyword:"enum",params:{allowedValues: schema_c85bb902a502.properties.api.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -11299,7 +11299,7 @@ validate_whole_NewAgent.errors = [{instancePath:instancePath+"/tools/" + i1,sche
 return false;
 }
 if(!(((data13 === "files") || (data13 === "run")) || (data13 === "mcp"))){
-validate_whole_NewAgent.errors = [{instancePath:instancePath+"/tools/" + i1,schemaPath:"#/properties/tools/items/enum",keyword:"enum",params:{allowedValues: schema_51b893686c53.properties.tools.items.enum},message:"must be equal to one of the allowed values"}];
+validate_whole_NewAgent.errors = [{instancePath:instancePath+"/tools/" + i1,schemaPath:"#/properties/tools/items/enum",keyword:"enum",params:{allowedValues: schema_c85bb902a502.properties.tools.items.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid7 = _errs31 === errors;
@@ -11718,6 +11718,19 @@ var valid0 = _errs74 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.test !== undefined){
+const _errs75 = errors;
+if(typeof data.test !== "boolean"){
+validate_whole_NewAgent.errors = [{instancePath:instancePath+"/test",schemaPath:"#/properties/test/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+var valid0 = _errs75 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }

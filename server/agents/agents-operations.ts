@@ -12,14 +12,21 @@ import type { AgentCatalogue, Catalogues } from "./catalogue.ts";
 import { startsPrograms } from "./entry-sandbox.ts";
 import { hasProxiedKey, type PersonalKeys } from "./sandbox/keys/key-plan.ts";
 import type { SandboxPolicy } from "./sandbox/policy/sandbox-policy.ts";
-import type { TenantAgent } from "./tenant-agent.ts";
+import type { AgentTrial, TenantAgent } from "./tenant-agent.ts";
 
 /** The caller of an operation. */
 type AgentsCall = Pick<Call, "membership" | "actor">;
 
 /** Changes the agents of a tenant. Its methods throw the errors of their endpoints. */
 export interface AgentWriter {
-  write(call: AgentsCall, agentType: string, body: NewAgent, preconditions: Preconditions): Promise<{ agent: TenantAgent; isNew: boolean }>;
+  /** @param test called before anything is stored */
+  write(
+    call: AgentsCall,
+    agentType: string,
+    body: NewAgent,
+    preconditions: Preconditions,
+    test?: (trial: AgentTrial) => Promise<AgentCheck>,
+  ): Promise<{ agent: TenantAgent; isNew: boolean }>;
   delete(call: AgentsCall, agentType: string, preconditions: Preconditions): Promise<void>;
 }
 
@@ -27,6 +34,8 @@ export interface AgentWriter {
 interface AgentOffers {
   /** Tests an agent. */
   check(agentType: string, caller: Membership): Promise<AgentCheck>;
+  /** Tests an agent that is not stored yet. */
+  checkTrial(agentType: string, caller: Membership, trial: AgentTrial): Promise<AgentCheck>;
   /** Returns the modes and options of an agent. */
   read(agentType: string, caller: Membership): Promise<AgentSettings>;
   /** Returns what `read` has found out lately. Does not start the agent. */
@@ -76,7 +85,8 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
   }
 
   async write({ agentType, body, ...preconditions }: rest.AgentsWriteInput, call: AgentsCall) {
-    const { agent, isNew } = await this.#options.writer.write(call, agentType, body, preconditions);
+    const check = (trial: AgentTrial) => this.#options.offered.checkTrial(agentType, call.membership, trial);
+    const { agent, isNew } = await this.#options.writer.write(call, agentType, body, preconditions, body.test ? check : undefined);
     // Another request may have changed it since.
     const catalogue = (await this.#options.catalogues.of(call.membership.tenantId)).with(new Map([[agentType, agent]]));
     const entry = catalogue.entries.get(agentType) ?? agent.entry;

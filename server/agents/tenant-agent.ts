@@ -20,5 +20,12 @@ export interface TenantAgent {
   readonly problem: string | null;
 }
 
+/** An agent that is tested before it is stored. */
+export interface AgentTrial {
+  readonly agent: TenantAgent;
+  /** Values that replace the tenant's credentials, by name. */
+  readonly secrets: Readonly<Record<string, string>>;
+}
+
 /** Reads the agents of a tenant by type, the one that was written last first. */
 export type TenantAgentSource = (tenantId: string) => Promise<ReadonlyMap<string, TenantAgent>>;

@@ -46,6 +46,12 @@ model NewAgent {
 
   /** Price of the agent's turns, which is stored in `prices` of the budget. Requires `billing:write`. Without it, a stored price stays. */
   pricing?: AgentPricing;
+
+  /**
+   * True to test the agent with its new keys first, which takes up to 25 seconds and requires `session:create`. If it does not answer, the
+   * request fails with `CONFLICT` and stores nothing.
+   */
+  test?: boolean;
 }
 
 /** Data of the journal's entries about the agents of a tenant. Their subject is `agents/{agentType}`. */

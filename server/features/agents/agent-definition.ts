@@ -46,6 +46,7 @@ const FIELDS: Readonly<Record<keyof NewAgent, readonly AgentKind[]>> = {
   key: MODEL,
   keys: KINDS,
   pricing: KINDS,
+  test: KINDS,
 };
 
 const VARIABLE_NAME = /^(?!__proto__$)[A-Za-z_]\w{0,99}$/;
@@ -69,7 +70,7 @@ export function checkAgent(agentType: string, body: NewAgent, isPermitted: (url:
   checkKind(body);
   checkSettingFields(body.defaultSettings, "/defaultSettings");
   checkTexts(body);
-  const { key, keys = {}, pricing, ...given } = body;
+  const { key, keys = {}, pricing, test: _test, ...given } = body;
   if (pricing !== undefined) checkPrice("/pricing", pricing);
   const secrets = new Map(Object.entries(keys));
   const credentials = [...new Set([...(given.credentials ?? []), ...secrets.keys()])];

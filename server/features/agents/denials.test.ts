@@ -19,6 +19,11 @@ test.each([
   expect(await write(true)).toBe("passed");
 });
 
+test("testing an agent before it is stored requires session:create", async () => {
+  const caller = { membership: memberWithout("session:create") };
+  expect(await outcomeOf(() => new TenantAgents(stub({})).write(stub(caller), "own", stub(MODEL), {}, pass))).toMatch(/^FORBIDDEN/);
+});
+
 test("only those with credential:manage see the definition of a tenant's agent", async () => {
   const tenant = await AccessTenant.open({ config: { integrationNetworks: ["127.0.0.1"] } });
   const url = `${tenant.gateway.url}/internal`;

@@ -90,6 +90,19 @@ test("a tenant's model receives no key of the operator, exists for no other tena
   expect(endpoint.requests).toHaveLength(1);
 });
 
+test("with `test`, the working key stays until the new one has passed", async () => {
+  const endpoint = await startEndpoint("openai", ({ headers }) =>
+    headers.authorization?.includes("mistyped") ? { status: 401 } : { steps: [{ text: "Hello" }] },
+  );
+  const { call } = restOf(await startTestGateway());
+  const write = (key: string) => call("PUT", "/agents/mine", { api: "openai", url: endpoint.url, model: "m", key, test: true });
+  const usedKey = async () => (await call("POST", "/agents/mine/check")) && endpoint.requests.at(-1)?.headers.authorization;
+  expect((await write(KEY)).status).toBe(201);
+  const rejected = await write("mistyped-key");
+  expect([rejected.status, JSON.stringify(rejected.body).includes("mistyped"), await usedKey()]).toEqual([409, false, `Bearer ${KEY}`]);
+  expect([(await write("another-key")).status, await usedKey()]).toEqual([200, "Bearer another-key"]);
+});
+
 test("the report of an export names the agents that its archive lacks", async () => {
   const gateway = await startTestGateway({ withTokens: true, env: LOOPBACK });
   const { url } = await answering("Hi");

@@ -1,10 +1,10 @@
 import { randomUUID } from "node:crypto";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import type { AgentDefinition, NewAgent } from "../../../generated/gateway/types.ts";
+import type { AgentCheck, AgentDefinition, NewAgent } from "../../../generated/gateway/types.ts";
 import type { AgentWriter } from "../../agents/agents-operations.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import type { SandboxPolicy } from "../../agents/sandbox/policy/sandbox-policy.ts";
-import type { TenantAgent, TenantAgentSource, TenantLimits } from "../../agents/tenant-agent.ts";
+import type { AgentTrial, TenantAgent, TenantAgentSource, TenantLimits } from "../../agents/tenant-agent.ts";
 import type { BillingOperations } from "../../billing/billing-operations.ts";
 import { escapesLimits } from "../../billing/budget.ts";
 import type { BudgetStore } from "../../billing/budget-store.ts";
@@ -51,17 +51,29 @@ export class TenantAgents implements AgentWriter {
     return agents;
   };
 
-  async write({ membership, actor }: Caller, agentType: string, body: NewAgent, preconditions: Preconditions) {
+  async write(
+    { membership, actor }: Caller,
+    agentType: string,
+    body: NewAgent,
+    preconditions: Preconditions,
+    test?: (trial: AgentTrial) => Promise<AgentCheck>,
+  ) {
     const { store, credentials, credentialUsers, billing, limits, outdateAgents, now } = this.#options;
     const { tenantId, userId } = membership;
     if (body.pricing !== undefined && !membership.may("billing:write")) {
       throw new GatewayError("FORBIDDEN", "Setting a price requires the permission billing:write. Omit `pricing`.");
+    }
+    if (test !== undefined && !membership.may("session:create")) {
+      throw new GatewayError("FORBIDDEN", "Testing an agent requires the permission session:create. Omit `test`.");
     }
     this.#checkEditable(agentType);
     const { definition, secrets } = checkAgent(agentType, body, permittedHost(limits.networks));
     await this.#checkPrograms(definition);
     const unstored = new Map(secrets);
     const revision = randomUUID();
+    const agent = { definition, revision, limits, ...(await resolveAgent(definition, this.#mayRun())) };
+    const result = await test?.({ agent, secrets: Object.fromEntries(secrets) });
+    if (result?.ready === false) throw new GatewayError("CONFLICT", `The test failed, so nothing was changed. ${result.message}`);
     const isNew = await retryOnConflict(async () => {
       const all = await store.list(tenantId);
       const before = find(all, agentType);
@@ -82,7 +94,7 @@ export class TenantAgents implements AgentWriter {
     });
     await outdateAgents({ tenantId, agentTypes: [agentType] });
     await credentialUsers.changed(tenantId, [...secrets.keys()]);
-    return { agent: { definition, revision, limits, ...(await resolveAgent(definition, this.#mayRun())) }, isNew };
+    return { agent, isNew };
   }
 
   async delete({ membership, actor }: Caller, agentType: string, preconditions: Preconditions): Promise<void> {

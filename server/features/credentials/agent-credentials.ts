@@ -38,7 +38,10 @@ export function agentCredentials({ credentials, personal, signIns, claim, ...opt
     // The tenant chooses where its own agents send a key, so they receive neither one of a member nor a stored sign-in.
     const own = tenantCatalogue ? null : await claim(starting);
     if (starting.isTerminal) return { isPersonal: own !== null };
+    const tried = new Map(Object.entries(starting.trial?.secrets ?? {}));
     const find = (name: string) => {
+      const triedValue = tried.get(name);
+      if (triedValue !== undefined) return triedValue;
       const credential = own?.credentials.find((one) => one.name === name);
       const value = credential === undefined ? credentials.find(tenantId, name) : personal.use(tenantId, credential);
       return value.catch((error: unknown) => unreadable(name, error));

@@ -19,7 +19,7 @@ import { removeSessionFiles } from "../../core/storage/data-folder/remove-tree.t
 import { createWorkspace } from "../../files/workspace/workspace.ts";
 import { newRecord, type SessionRecord } from "../session-record.ts";
 import { agentFailure } from "./agent-failure.ts";
-import type { LaunchSettings, StartingSession } from "./launch-settings.ts";
+import { type LaunchSettings, type StartingSession, withTrial } from "./launch-settings.ts";
 import { type AgentLimit, needsSlot } from "./limit/agent-limit.ts";
 import { ProxyMeter } from "./proxy-meter.ts";
 import { RejectedHosts } from "./sandbox-reports.ts";
@@ -42,7 +42,7 @@ export interface AgentChecksOptions extends Pick<ModuleContext, "logger" | "now"
   readonly timeoutMs?: number;
 }
 
-type Caller = Pick<Membership, "tenantId" | "userId"> & Partial<Pick<Membership, "key">> & Pick<StartingSession, "deletesIn">;
+type Caller = Pick<Membership, "tenantId" | "userId"> & Partial<Pick<Membership, "key">> & Pick<StartingSession, "deletesIn" | "trial">;
 
 /** A start of an agent on behalf of a session. It has no tools, and the caller accounts for its usage. */
 export interface SideStart {
@@ -67,12 +67,12 @@ export class AgentChecks {
    * @throws GatewayError AGENT_NOT_FOUND
    */
   async check(agentType: string, caller: Caller, test = checkWithServers, side?: SideStart): Promise<AgentCheck> {
-    (await this.#options.catalogues.of(caller.tenantId, agentType)).check(agentType);
+    withTrial(await this.#options.catalogues.of(caller.tenantId, agentType), agentType, caller.trial).check(agentType);
     return this.#queue.execute(() => this.#check(agentType, caller, test, side));
   }
 
   async #check(agentType: string, caller: Caller, test: typeof checkRuntime, side: SideStart | undefined): Promise<AgentCheck> {
-    const { tenantId, userId, key, deletesIn } = caller;
+    const { tenantId, userId, key, deletesIn, trial } = caller;
     const { catalogues, launchSettings, ledger, layout, now, logger, timeoutMs = CHECK_MS } = this.#options;
     const startedAt = performance.now();
     const duration = () => ({ durationMs: Math.round(performance.now() - startedAt) });
@@ -98,10 +98,11 @@ export class AgentChecks {
         workspace,
         signal,
         deletesIn,
+        trial,
         filesPlaced: async () => undefined,
       });
       secrets = new SecretValues(collected.secrets);
-      const catalogue = await catalogues.of(tenantId, agentType);
+      const catalogue = withTrial(await catalogues.of(tenantId, agentType), agentType, trial);
       const launch = { entry: catalogue.entries.get(agentType), launchSettings: collected };
       const { entry, launchSettings: provided } = side === undefined ? launch : await withoutTools(launch);
       if (needsSlot(entry)) freeSlot = await this.#options.agentLimit?.acquire({ tenantId, userId }, signal);

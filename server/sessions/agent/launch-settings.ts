@@ -1,6 +1,7 @@
 import type { AgentCatalogue, Catalogues } from "../../agents/catalogue.ts";
 import { MISSING_AGENT } from "../../agents/driven-agent.ts";
 import { type AgentContext, AgentError, type AgentLaunchSettings, NO_LAUNCH_SETTINGS } from "../../agents/runtime/agent-runtime.ts";
+import type { AgentTrial } from "../../agents/tenant-agent.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import type { SessionRecord } from "../session-record.ts";
@@ -30,6 +31,13 @@ export interface StartingSession {
   readonly isPrepared?: boolean;
   /** Set if the agent starts only to delete conversations: in the folders that sessions share, or in the private home of a session. */
   readonly deletesIn?: "shared" | { readonly sessionId: string } | undefined;
+  /** Set if the agent starts only to test a change that is not stored yet. */
+  readonly trial?: AgentTrial | undefined;
+}
+
+/** Returns a catalogue as it would be after the change of a trial. */
+export function withTrial(catalogue: AgentCatalogue, agentType: string, trial: AgentTrial | undefined): AgentCatalogue {
+  return trial === undefined ? catalogue : catalogue.with(new Map([[agentType, trial.agent]]));
 }
 
 /**
@@ -64,7 +72,8 @@ export class LaunchSettings {
   /** @throws AgentError */
   async collect(given: StartingSession): Promise<AgentLaunchSettings> {
     const { agentType } = given.session;
-    const catalogue = await this.#catalogues?.of(given.tenantId, agentType);
+    const stored = await this.#catalogues?.of(given.tenantId, agentType);
+    const catalogue = stored && withTrial(stored, agentType, given.trial);
     if (catalogue?.entries.has(agentType) === false) throw new AgentError(MISSING_AGENT);
     const own = catalogue?.tenantAgent(agentType);
     if (own?.problem) throw new AgentError({ code: "AGENT_UNAVAILABLE", message: own.problem }, { isSafe: true });

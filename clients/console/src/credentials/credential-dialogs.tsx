@@ -24,8 +24,8 @@ export function CredentialDialog({
   const submit = async ({ name = "", value = "" }: Readonly<Record<string, string>>) => {
     // A new credential must not replace one that somebody else has stored.
     const condition = given === undefined ? { name, ifNoneMatch: "*" } : { name: given };
-    // Forms have Windows line ends.
-    const body = { value: value.replaceAll("\r\n", "\n") };
+    // Forms have Windows line ends. White space around a single line was copied by mistake.
+    const body = { value: value.trim().includes("\n") ? value.replaceAll("\r\n", "\n") : value.trim() };
     await requested(() => resource.write({ ...condition, body })).catch((error: Error) => {
       const { cause } = error;
       throw cause instanceof GatewayError && cause.code === "PRECONDITION_FAILED"

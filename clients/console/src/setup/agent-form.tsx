@@ -57,11 +57,13 @@ interface AgentFormProps {
   readonly before?: { readonly action: string; readonly busy: string; readonly run: () => Promise<void> } | undefined;
   /** Another way on, shown once that step has failed. */
   readonly alternative?: ComponentChildren;
+  /** Whether a new key replaces a stored one. That of a stored agent always does. */
+  readonly replacesKey?: boolean;
   readonly children: ComponentChildren;
 }
 
 /** Stores an agent and tests it. If it works, a new agent is chosen for the next task. */
-export function AgentForm({ target, heading, definitionOf, before, alternative, children }: AgentFormProps): JSX.Element {
+export function AgentForm({ target, heading, definitionOf, before, alternative, replacesKey, children }: AgentFormProps): JSX.Element {
   const { agentType, stored } = target;
   const form = useRef<HTMLFormElement>(null);
   /** The stored agent on which the fields are based. */
@@ -86,10 +88,13 @@ export function AgentForm({ target, heading, definitionOf, before, alternative, 
     };
     // A new agent must not replace one that somebody else has added meanwhile.
     const condition = shown === undefined ? { ifNoneMatch: "*" } : await ifUnchanged(shown, reading(), { ...shown, ...body });
-    base.current = storedDefinition((await requested(() => rest.agents.write({ agentType, body, ...condition }), FIELD_NAMES)).body);
+    // A working key stays until the new one has passed.
+    const test = (replacesKey || stored !== undefined) && (body.key ?? body.keys) !== undefined;
+    const written = await requested(() => rest.agents.write({ agentType, body: { ...body, test }, ...condition }), FIELD_NAMES);
+    base.current = storedDefinition(written.body);
     markSaved(form.current);
     await loadAgents();
-    const { ready, message = "" } = (await rest.agents.check({ agentType })).body;
+    const { ready, message = "" } = test ? { ready: true } : (await rest.agents.check({ agentType })).body;
     if (!ready) return setFailure(message);
     if (stored === undefined) prefer({ agent: agentType });
     // The person may have left during the test.
@@ -121,7 +126,7 @@ export function AgentForm({ target, heading, definitionOf, before, alternative, 
           </details>
         )}
         {before === undefined && <WorkerLabelsField labels={stored?.workerLabels} />}
-        <Problem message={problem} />
+        <Problem message={problem && inFormWords(problem)} />
         {failure !== null && (
           <div class="test-failure" role="alert">
             <p>

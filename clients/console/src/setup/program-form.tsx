@@ -24,7 +24,7 @@ export function ProgramForm({ target, program }: { target: Target; program: Agen
     ...(key === "" ? {} : { keys: { [name]: key } }),
   });
   return (
-    <AgentForm target={target} heading={`Connect ${program.name}`} definitionOf={definitionOf}>
+    <AgentForm target={target} heading={`Connect ${program.name}`} definitionOf={definitionOf} replacesKey={isStored}>
       {program.credentials.length > 1 && (
         <Choice label="Kind of key" value={name} choices={program.credentials.map((each) => [each, each] as const)} onChange={setName} />
       )}

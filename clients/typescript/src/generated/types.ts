@@ -6170,6 +6170,11 @@ export interface NewAgent {
   keys?: Record<string, AgentSecret>;
   /** Price of the agent's turns, which is stored in `prices` of the budget. Requires `billing:write`. Without it, a stored price stays. */
   pricing?: AgentPricing;
+  /**
+   * True to test the agent with its new keys first, which takes up to 25 seconds and requires `session:create`. If it does not answer, the
+   * request fails with `CONFLICT` and stores nothing.
+   */
+  test?: boolean;
 }
 
 /** Request body for answering a question or permission request. */

@@ -4,6 +4,7 @@ import type { AgentCatalogue, Catalogues } from "../../../agents/catalogue.ts";
 import type { Podium } from "../../../agents/podium/podium.ts";
 import type { AgentContext, AgentRuntime } from "../../../agents/runtime/agent-runtime.ts";
 import type { TurnFailure } from "../../../agents/runtime/turn-outcome.ts";
+import type { AgentTrial } from "../../../agents/tenant-agent.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Membership } from "../../../core/request/membership.ts";
@@ -12,6 +13,7 @@ import { SecretValues } from "../../../core/security/secret-values.ts";
 import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import type { PersonalSummary } from "../../credential-scope.ts";
 import type { AgentChecks } from "../agent-checks.ts";
+import { withTrial } from "../launch-settings.ts";
 import { redactedContext } from "../redaction.ts";
 import { NO_CHOICES, wantedSettings } from "./chosen-settings.ts";
 import { SettingsRestorer } from "./settings-restorer.ts";
@@ -24,7 +26,7 @@ const COMMANDS_MS = 1500;
 
 type Caller = Pick<Membership, "tenantId" | "userId" | "key">;
 /** A caller as JSON. `key` is null unless they use an API key. */
-type SentCaller = Omit<Caller, "key"> & { readonly key?: null };
+type SentCaller = Omit<Caller, "key"> & { readonly key?: null; readonly trial?: AgentTrial | undefined };
 
 interface Offer {
   readonly settings: AgentSettings;
@@ -54,12 +56,13 @@ export class OfferedSettings {
   /** By tenant, agent type and personal keys, because the models can depend on the key. */
   readonly #cache = new BoundedMap<string, CachedOffer>(MAX_CACHED);
   readonly #ask: (agentType: string, caller: Caller) => Promise<Offer>;
-  readonly #test: (agentType: string, caller: Caller) => Promise<AgentCheck>;
+  /** Tests an agent like `AgentChecks`: the stored one, or that of a trial. */
+  readonly checkTrial: (agentType: string, caller: Caller, trial?: AgentTrial) => Promise<AgentCheck>;
 
   constructor(options: OfferedSettingsOptions) {
     this.#options = options;
     this.#ask = this.#onWorker("agents.offer", (agentType, caller) => this.#askHere(agentType, caller));
-    this.#test = this.#onWorker("agents.check", (agentType, caller) => options.checks.check(agentType, caller));
+    this.checkTrial = this.#onWorker("agents.check", (agentType, caller) => options.checks.check(agentType, caller));
   }
 
   /** Returns the settings of an agent in a new session. @throws GatewayError AGENT_NOT_FOUND, AGENT_UNAVAILABLE */
@@ -93,7 +96,7 @@ export class OfferedSettings {
   /** Tests an agent like `AgentChecks`, and whether it accepts the defaults of its entry. */
   async check(agentType: string, caller: Caller): Promise<AgentCheck> {
     const { catalogues } = this.#options;
-    const result = await this.#test(agentType, caller).catch((error: unknown): AgentCheck => {
+    const result = await this.checkTrial(agentType, caller).catch((error: unknown): AgentCheck => {
       if (!(error instanceof GatewayError) || error.code !== "AGENT_UNAVAILABLE") throw error;
       return { ready: false, code: error.code, message: error.message, durationMs: 0 };
     });
@@ -109,13 +112,13 @@ export class OfferedSettings {
   #onWorker<Result>(
     name: string,
     task: (agentType: string, caller: SentCaller) => Promise<Result>,
-  ): (agentType: string, caller: Caller) => Promise<Result> {
+  ): (agentType: string, caller: Caller, trial?: AgentTrial) => Promise<Result> {
     const { gateways, catalogues } = this.#options;
     const run = onWorker(gateways, name, (request: [string, SentCaller]) => task(...request));
-    return async (agentType, { tenantId, userId, key }) => {
-      const catalogue = await catalogues.of(tenantId, agentType);
+    return async (agentType, { tenantId, userId, key }, trial) => {
+      const catalogue = withTrial(await catalogues.of(tenantId, agentType), agentType, trial);
       catalogue.check(agentType);
-      const caller = { tenantId, userId, ...(key === null && { key }) };
+      const caller = { tenantId, userId, trial, ...(key === null && { key }) };
       return run([agentType, caller], { labels: catalogue.entries.get(agentType)?.workerLabels ?? [], key: agentType });
     };
   }

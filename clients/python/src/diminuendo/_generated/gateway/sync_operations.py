@@ -7326,6 +7326,7 @@ class SyncAgentsOperations:
         key: Optional[str] = None,
         keys: Optional[Mapping[str, AgentSecret]] = None,
         pricing: Optional[AgentPricing] = None,
+        test: Optional[bool] = None,
     ) -> Versioned[Agent]:
         """Adds or replaces an agent of the tenant. Running agents are shut down after their turn. Fails with `CONFLICT` for the type of a built-in
         agent or one of the operator. A program requires a working sandbox or development mode, else the request fails with `FORBIDDEN`.
@@ -7364,6 +7365,8 @@ class SyncAgentsOperations:
         - key: Key of the model's endpoint. It is stored as the credential that `apiKey` names, by default `AGENT_{TYPE}_KEY`, and never returned.
         - keys: Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned.
         - pricing: Price of the agent's turns, which is stored in `prices` of the budget. Requires `billing:write`. Without it, a stored price stays.
+        - test: True to test the agent with its new keys first, which takes up to 25 seconds and requires `session:create`. If it does not answer, the
+          request fails with `CONFLICT` and stores nothing.
         """
         request = Request(
             "PUT",
@@ -7408,6 +7411,7 @@ class SyncAgentsOperations:
                     "key": key,
                     "keys": keys,
                     "pricing": pricing,
+                    "test": test,
                 },
             ),
         )

@@ -8240,6 +8240,10 @@ class NewAgent(TypedDict):
     """Secrets by `CredentialName`. They are stored as credentials, added to `credentials`, and never returned."""
     pricing: NotRequired[AgentPricing]
     """Price of the agent's turns, which is stored in `prices` of the budget. Requires `billing:write`. Without it, a stored price stays."""
+    test: NotRequired[bool]
+    """True to test the agent with its new keys first, which takes up to 25 seconds and requires `session:create`. If it does not answer, the
+    request fails with `CONFLICT` and stores nothing.
+    """
 
 
 class NewAnswer(TypedDict):

@@ -43,6 +43,8 @@ import java.util.Map;
  * @param key Key of the model's endpoint. It is stored as the credential that {@code apiKey} names, by default <code>AGENT_{TYPE}_KEY</code>, and never returned. Optional.
  * @param keys Secrets by {@code CredentialName}. They are stored as credentials, added to {@code credentials}, and never returned. Optional.
  * @param pricing Price of the agent's turns, which is stored in {@code prices} of the budget. Requires {@code billing:write}. Without it, a stored price stays. Optional.
+ * @param test True to test the agent with its new keys first, which takes up to 25 seconds and requires {@code session:create}. If it does not answer, the
+ * request fails with {@code CONFLICT} and stores nothing. Optional.
  */
 public record NewAgent(
     String api,
@@ -70,10 +72,11 @@ public record NewAgent(
     @JsonProperty("default") Boolean default_,
     String key,
     Map<String, String> keys,
-    AgentPricing pricing) {
+    AgentPricing pricing,
+    Boolean test) {
   /** Hides the values of secrets. */
   @Override public String toString() {
-    return "NewAgent[api=" + api + ", url=" + url + ", model=" + model + ", deployment=" + deployment + ", contextTokens=" + contextTokens + ", outputTokens=" + outputTokens + ", reasoningEffort=" + reasoningEffort + ", models=" + models + ", apiKey=" + apiKey + ", secretHeaders=" + secretHeaders + ", tools=" + tools + ", instructions=" + instructions + ", programId=" + programId + ", command=" + command + ", args=" + args + ", authMethod=" + authMethod + ", env=" + env + ", credentials=" + credentials + ", title=" + title + ", description=" + description + ", defaultSettings=" + defaultSettings + ", workerLabels=" + workerLabels + ", default_=" + default_ + ", key=" + (key == null ? null : "***") + ", keys=" + (keys == null ? null : "***") + ", pricing=" + pricing + "]";
+    return "NewAgent[api=" + api + ", url=" + url + ", model=" + model + ", deployment=" + deployment + ", contextTokens=" + contextTokens + ", outputTokens=" + outputTokens + ", reasoningEffort=" + reasoningEffort + ", models=" + models + ", apiKey=" + apiKey + ", secretHeaders=" + secretHeaders + ", tools=" + tools + ", instructions=" + instructions + ", programId=" + programId + ", command=" + command + ", args=" + args + ", authMethod=" + authMethod + ", env=" + env + ", credentials=" + credentials + ", title=" + title + ", description=" + description + ", defaultSettings=" + defaultSettings + ", workerLabels=" + workerLabels + ", default_=" + default_ + ", key=" + (key == null ? null : "***") + ", keys=" + (keys == null ? null : "***") + ", pricing=" + pricing + ", test=" + test + "]";
   }
 
   public static Builder builder() { return new Builder(); }
@@ -105,6 +108,7 @@ public record NewAgent(
     private String key;
     private Map<String, String> keys;
     private AgentPricing pricing;
+    private Boolean test;
 
     private Builder() {}
 
@@ -173,7 +177,12 @@ public record NewAgent(
     public Builder keys(Map<String, String> value) { this.keys = value; return this; }
     /** Price of the agent's turns, which is stored in {@code prices} of the budget. Requires {@code billing:write}. Without it, a stored price stays. Optional. */
     public Builder pricing(AgentPricing value) { this.pricing = value; return this; }
+    /**
+     * True to test the agent with its new keys first, which takes up to 25 seconds and requires {@code session:create}. If it does not answer, the
+     * request fails with {@code CONFLICT} and stores nothing. Optional.
+     */
+    public Builder test(boolean value) { this.test = value; return this; }
 
-    public NewAgent build() { return new NewAgent(api, url, model, deployment, contextTokens, outputTokens, reasoningEffort, models, apiKey, secretHeaders, tools, instructions, programId, command, args, authMethod, env, credentials, title, description, defaultSettings, workerLabels, default_, key, keys, pricing); }
+    public NewAgent build() { return new NewAgent(api, url, model, deployment, contextTokens, outputTokens, reasoningEffort, models, apiKey, secretHeaders, tools, instructions, programId, command, args, authMethod, env, credentials, title, description, defaultSettings, workerLabels, default_, key, keys, pricing, test); }
   }
 }
