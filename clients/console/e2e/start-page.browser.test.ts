@@ -1,10 +1,12 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { DiminuendoClient } from "#sdk";
+import { ScriptedAgents } from "../../../server/agents/testing/scripted-agents.ts";
 import { createRepository, git, registerRepository } from "../../../server/test/fixtures/git-repository.ts";
+import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
-import { findings } from "./accessibility.ts";
+import { findings, findingsInBothThemes } from "./accessibility.ts";
 import { openConsole, PHONE } from "./console-page.ts";
 import { movedElements } from "./moved-elements.ts";
 
@@ -60,3 +62,23 @@ test.each([{ width: 1440, height: 900 }, PHONE])(
     expect([await findings(page), complaints]).toEqual([[], []]);
   },
 );
+
+test("a phone shows all sessions that need the person at once, also a failed one", async () => {
+  const agents = new ScriptedAgents();
+  const gateway = await useGateway({ catalogue: agents.catalogue });
+  const client = await gateway.connect();
+  for (const name of ["Failing", "Carts", "Refunds", "Invoices", "A long name of a task that does not fit into one line"]) {
+    await client.request({ type: "run_turn", sessionId: await client.createSession("scripted", { name }), text: "Work" }, "ack");
+    const { output, end } = await agents.next();
+    if (name === "Failing") end({ kind: "failed", code: "AGENT_UNAVAILABLE", message: "The disk is full." });
+    else void output.ask({ question: `What about ${name}?` }).catch(() => undefined);
+  }
+  const { page } = await openConsole(await useBrowser(), gateway.url, { viewport: { width: 390, height: 720 }, hasTouch: true });
+  const failed = page.getByRole("button", { name: "Details: Failing" });
+  await failed.waitFor();
+  const [last, form] = await Promise.all([page.locator(".waiting").nth(4).boundingBox(), page.locator(".new-task").boundingBox()]);
+  expect((last?.y ?? 720) + (last?.height ?? 0)).toBeLessThan(form?.y ?? 0);
+  await failed.click();
+  await page.getByText("The disk is full.").waitFor();
+  expect(await findingsInBothThemes(page)).toEqual([]);
+});

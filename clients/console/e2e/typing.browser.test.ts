@@ -78,7 +78,8 @@ test("an editor takes numbers as they are typed, asks before it is left, and war
   const triggers = [{ type: "schedule" as const, cron: "0 9 1 * *", timeZone: "UTC" }];
   const { id: automationId } = (await rest.automations.create({ body: { name: "Old", prompt: "First", triggers } })).body;
   const { page } = await openConsole(await useBrowser(), `${url}/automations/${automationId}`);
-  await page.getByRole("link", { name: "Edit" }).click();
+  await page.getByRole("button", { name: "More actions" }).click();
+  await page.getByText("Edit", { exact: true }).click();
   const day = page.getByLabel("Day", { exact: true });
   await day.press("End");
   await day.press("Backspace");

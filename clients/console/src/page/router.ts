@@ -16,7 +16,9 @@ export function startRouter(): void {
     route.value = readPath(location.pathname.slice(ROOT.pathname.length));
   };
   // The browser has changed the address already.
-  addEventListener("popstate", () => (mayDiscard() ? read() : history.pushState(null, "", addressOf(route.value))));
+  addEventListener("popstate", () =>
+    mayDiscard(document.querySelector("dialog[open]")) ? read() : history.pushState(null, "", addressOf(route.value)),
+  );
   read();
 }
 
@@ -29,8 +31,8 @@ export function addressOf(target: Route): string {
 export function open(target: Route, replace = false, step = false): void {
   const address = addressOf(target);
   const current = location.pathname + (target.query === undefined ? "" : location.search);
-  // An editor replaces itself once it has saved, and a dialog opens only the page of its result.
-  if (address !== current && !replace && !document.querySelector("dialog[open]") && !mayDiscard()) return;
+  // An editor replaces itself once it has saved.
+  if (address !== current && !replace && !mayDiscard()) return;
   isStepping = step;
   if (address !== current) history[replace ? "replaceState" : "pushState"](null, "", address);
   route.value = target;

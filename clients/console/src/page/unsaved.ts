@@ -1,7 +1,7 @@
 const MARK = "data-unsaved";
 
 function askBrowser(event: Event): void {
-  if (hasUnsaved()) event.preventDefault();
+  if (document.querySelector(`[${MARK}]`) !== null) event.preventDefault();
 }
 
 /** Marks a form as changed, so that the person is asked before it leaves the page. */
@@ -21,12 +21,12 @@ export function noteInput({ target, currentTarget }: Event): void {
   if (isText) markUnsaved(currentTarget as Element);
 }
 
-/** Whether a part of the page has a changed form. */
-export function hasUnsaved(part: Element | null = document.body): boolean {
-  return part?.querySelector(`[${MARK}]`) != null;
+/** Whether a dialog has a changed form, or without one, the page behind all dialogs. */
+export function hasUnsaved(dialog?: Element | null): boolean {
+  return (dialog ? dialog.querySelector(`[${MARK}]`) : document.querySelector(`[${MARK}]:not(dialog *)`)) !== null;
 }
 
-/** Whether a part of the page may be closed. Asks the person if it has a changed form. */
-export function mayDiscard(part?: Element | null): boolean {
-  return !hasUnsaved(part) || confirm("Discard your unsaved changes?");
+/** Whether a dialog may be closed, or without one, the page may be left. Asks the person if it has a changed form. */
+export function mayDiscard(dialog?: Element | null): boolean {
+  return !hasUnsaved(dialog) || confirm("Discard your unsaved changes?");
 }
