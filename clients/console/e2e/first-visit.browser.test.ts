@@ -74,7 +74,7 @@ test("a permission is answered from the list of a phone, and the page of a colle
         new MutationObserver((_, observer) => {
           if (cards.length !== 1) return;
           observer.disconnect();
-          const button = cards[0]?.querySelector("button");
+          const button = cards[0]?.querySelector<HTMLButtonElement>(".options button");
           button?.click();
           setTimeout(() => resolve(button?.disabled ?? true), 50);
         }).observe(document.body, { childList: true, subtree: true });

@@ -34,6 +34,7 @@ test("behind a TLS proxy, a paired phone answers a question, reads a diff and la
   const turn = await agents.next();
   const properties = { fee: { type: "string", oneOf: ["Free", "Paid"].map((name) => ({ const: name, description: "For all." })) } };
   const answered = turn.output.ask({ question: "Which shipping?", fields: { type: "object", properties } });
+  await page.getByRole("button", { name: /^Details: / }).click();
   await page.getByText("Which shipping?").filter({ visible: true }).first().waitFor();
   // A request takes an answer only after it has stayed in its place.
   await page.waitForTimeout(1500);
