@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
-import type { Holding, Identity, InvitationWithToken, Member, RoleDefinition } from "#sdk";
+import { GatewayError, type Holding, type Identity, type InvitationWithToken, type Member, type RoleDefinition } from "#sdk";
 import { OneTimeText } from "../content/one-time-text.tsx";
 import { client } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
@@ -190,6 +190,7 @@ export function RemoveMemberDialog({ member, members, roles, person, onRemoved, 
   const isRemoved = useRef(false);
   const transfers = successor !== undefined && holdings.value?.some(({ outcome }) => outcome === "transferred") === true;
   const remove = async () => {
+    if (erases && !isRemoved.current) await confirmErasure(userId);
     if (!isRemoved.current) await rest.members.delete({ userId, ...(transfers && { successor }) });
     isRemoved.current = true;
     if (erases) await withRecentSignIn(() => rest.members.erase({ userId }));
@@ -229,6 +230,13 @@ export function RemoveMemberDialog({ member, members, roles, person, onRemoved, 
       )}
     </ConfirmDialog>
   );
+}
+
+/** Asks for the recent sign-in that an erasure needs, before anything changes. The gateway then rejects erasing a current member. */
+async function confirmErasure(userId: string): Promise<void> {
+  await withRecentSignIn(() => rest.members.erase({ userId })).catch((error: unknown) => {
+    if (!(error instanceof GatewayError) || error.code !== "CONFLICT") throw error;
+  });
 }
 
 function holdingNames(holdings: readonly Holding[]): string {

@@ -13,7 +13,7 @@ import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { containsWords } from "../ui/contains-words.ts";
 import { Icon } from "../ui/icon.tsx";
 import { ListSection } from "../ui/list-section.tsx";
-import { rejectionText } from "../ui/requested.ts";
+import { rejectionText } from "../ui/rejection-text.ts";
 import { roleName } from "../ui/role-name.ts";
 import { type Rejection, RowProblem } from "../ui/row.tsx";
 import { type Listed, memberLabel, useInvitations, useMembers, useRoles } from "../ui/use-lists.ts";

@@ -28,6 +28,7 @@ import { Link } from "../ui/link.tsx";
 import { memo } from "../ui/memo.ts";
 import { Dot } from "../ui/status.tsx";
 import { endingOf } from "./ending.ts";
+import { KeyRemedy } from "./key-remedy.tsx";
 import { Prompt } from "./prompt.tsx";
 import { Run } from "./run.tsx";
 import type { CallScope } from "./tool.tsx";
@@ -36,7 +37,7 @@ import { isQuiet, showsActivity, type TurnBlock, type TurnPart, turnBlocks, turn
 
 const TrustOffer = lazy(async () => (await import("../repositories/trust.tsx")).TrustOffer, true);
 
-/** Errors that a personal key or sign-in can remedy. */
+/** Errors that another key or sign-in can remedy. */
 const NEEDS_KEY = /\b(?:key|credential|sign)/;
 
 /** Longer remarks of an agent are folded into one line. */
@@ -175,9 +176,7 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
         <Icon name="alert" size={18} />
         <p>
           {visibleText(failureText(message, turn))}{" "}
-          {code === "AGENT_UNAVAILABLE" && onRepeat !== undefined && NEEDS_KEY.test(message) && (
-            <Link to={{ page: "myKeys" }}>Use your own key or sign-in</Link>
-          )}
+          {code === "AGENT_UNAVAILABLE" && onRepeat !== undefined && NEEDS_KEY.test(message) && <KeyRemedy sessionId={end.sessionId} />}
         </p>
         {onRepeat !== undefined && start !== undefined && start.startedBy === undefined && !pauseOf(end.sessionId) && (
           <Button onClick={() => onRepeat(start)}>Run it again</Button>

@@ -44,7 +44,10 @@ const VERBATIM = { autoComplete: "off", autoCapitalize: "none", spellcheck: fals
 
 /** Registers a folder or a URL as a repository, or changes its location and name. */
 export function RegistrationDialog({ repository, onDone, onClose }: RegistrationDialogProps): JSX.Element {
-  const [kind, setKind] = useState<string>(repository?.kind ?? "folder");
+  const [chosenKind, setKind] = useState<string | undefined>(repository?.kind);
+  const roots = useLoaded(() => Array.fromAsync(rest.folders.list({ limit: PAGE })), []);
+  const kinds = Object.entries(KIND_NAMES).filter(([name]) => name !== "folder" || roots.value?.length !== 0);
+  const kind = chosenKind ?? (roots.value?.length === 0 ? "github" : "folder");
   const [credential, setCredential] = useState(repository?.credential ?? "");
   const isFolder = kind === "folder";
   const submit = async ({
@@ -87,11 +90,16 @@ export function RegistrationDialog({ repository, onDone, onClose }: Registration
           />
         ) : (
           <>
-            <Choice label="Location" value={kind} choices={Object.entries(KIND_NAMES)} onChange={setKind} />
+            <Choice label="Location" value={kind} choices={kinds} onChange={setKind} />
             {isFolder ? (
               <FolderField name="location" />
             ) : (
-              <Field label="URL" hint="The HTTPS address for cloning, without a user name and password." name="location" {...VERBATIM} />
+              <Field
+                label="URL"
+                hint={`The HTTPS address for cloning, without a user name and password.${roots.value?.length === 0 ? " Folders need the operator's REPOSITORY_ROOTS." : ""}`}
+                name="location"
+                {...VERBATIM}
+              />
             )}
           </>
         )}
@@ -173,13 +181,7 @@ function FolderField({ name }: { name: string }): JSX.Element {
         )}
         {problem !== null && <p class="bad padded">{problem.message}</p>}
         {value === null && problem === null && <Skeleton lines={2} />}
-        {folders?.length === 0 && (
-          <p class="soft padded">
-            {opened === undefined
-              ? "The operator permits no folders. Choose a git server as the location, or ask for REPOSITORY_ROOTS."
-              : "It has no folders."}
-          </p>
-        )}
+        {folders?.length === 0 && <p class="soft padded">It has no folders.</p>}
         <ul class="choices">
           {folders?.map((folder) => (
             <li key={folder.path}>

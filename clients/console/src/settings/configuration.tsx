@@ -4,7 +4,7 @@ import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { rejectionText } from "../ui/requested.ts";
+import { rejectionText } from "../ui/rejection-text.ts";
 import { type Rejection, RowProblem } from "../ui/row.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";

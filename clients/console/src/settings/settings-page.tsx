@@ -10,7 +10,7 @@ import { type Preferences, prefer, preferences } from "../page/preferences.ts";
 import { ROOT } from "../page/root.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
-import { rejectionText } from "../ui/requested.ts";
+import { rejectionText } from "../ui/rejection-text.ts";
 import { type Rejection, Row, RowProblem, Section } from "../ui/row.tsx";
 import { Switch } from "../ui/switch.tsx";
 import { Toggle } from "../ui/toggle.tsx";

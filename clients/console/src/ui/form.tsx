@@ -2,6 +2,7 @@ import type { ComponentChildren, InputHTMLAttributes, JSX } from "preact";
 import { useId, useState } from "preact/hooks";
 import { markSaved, noteInput } from "../page/unsaved.ts";
 import { Button } from "./button.tsx";
+import { rejectionText } from "./rejection-text.ts";
 
 interface FormProps {
   /** Text of the button. */
@@ -60,15 +61,20 @@ export function Field({ label, hint, ...attributes }: { label: string; hint?: Co
 export function Problem({ message, class: className = "" }: { message: Error | string | null; class?: string }): JSX.Element | null {
   if (message === null) return null;
   return (
-    <p ref={revealInDialog} class={`bad ${className}`} role="alert">
+    <p ref={reveal} class={`bad ${className}`} role="alert">
       {typeof message === "string" ? message : message.message}
     </p>
   );
 }
 
-/** On a small screen, the end of a dialog is out of sight when its form is sent with the Enter key. */
-function revealInDialog(element: HTMLElement | null): void {
-  if (element?.closest("dialog")) element.scrollIntoView({ block: "nearest" });
+/** Message of the last failed action, until it is shown. */
+let unseenProblem: string | null = null;
+
+/** Scrolls to a problem in a dialog, or to that of an action. Other problems must not move the page. */
+function reveal(element: HTMLElement | null): void {
+  if (element === null || (element.textContent !== unseenProblem && !element.closest("dialog"))) return;
+  unseenProblem = null;
+  element.scrollIntoView({ block: "nearest" });
 }
 
 interface Action {
@@ -85,7 +91,10 @@ export function useAction(): Action {
     setBusy(true);
     setProblem(null);
     action()
-      .catch((error: Error) => setProblem(error.message))
+      .catch((error: unknown) => {
+        unseenProblem = rejectionText(error);
+        setProblem(unseenProblem);
+      })
       .finally(() => setBusy(false));
   };
   return { run, isBusy, problem };
