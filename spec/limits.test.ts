@@ -18,7 +18,7 @@ const FIELDS: Field[] = everywhere(({ standalone }) => standalone.keys()).flatMa
 
 /** Types that only servers and files contain, so that they need no limits. */
 const NOT_SENT = [
-  ...["AgentsFile", "TaskPlan", "PeerMessage", "FromAgentHost", "ToAgentHost"],
+  ...["AgentsFile", "TaskPlan", "PeerMessage", "FromAgentHost", "ToAgentHost", "SignInMethods"],
   ...["AcpErrorData", "AcpPromptResultMeta", "AcpRequestMeta", "AcpSessionMeta", "AcpUpdateMeta"],
   // Imports limit the size of each entry.
   "Archive",

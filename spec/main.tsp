@@ -162,6 +162,7 @@ import "./requirements/rewinds.tsp";
 import "./requirements/search.tsp";
 import "./requirements/uploads.tsp";
 import "./routes/sign-in.tsp";
+import "./routes/account-pages.tsp";
 import "./routes/applications.tsp";
 import "./routes/hooks.tsp";
 import "./routes/answer-links.tsp";

@@ -942,7 +942,7 @@ func (s *RepositoriesService) Update(ctx context.Context, repositoryID string, b
 }
 
 // Delete removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
-// or deliver.
+// or deliver. While projects or automations use it, the request fails with `CONFLICT`, which names them.
 //
 // Its permission rules are deleted. The mirror is removed within a day after the last of its sessions.
 //
@@ -1861,7 +1861,7 @@ func (s *AgentsService) Write(ctx context.Context, agentType string, body NewAge
 
 // Delete deletes an agent of the tenant with its MCP servers. Its credentials stay. Its price is removed if the caller has `billing:write`, and
 // otherwise applies to the next agent of that type. Its sessions stay readable, and their next turns fail with `AGENT_NOT_FOUND`.
-// Fails with `CONFLICT` for a built-in agent or one of the operator.
+// Fails with `CONFLICT` for a built-in agent or one of the operator, and while projects, automations or integrations name it.
 //
 // `DELETE /api/v1/agents/{agentType}`. Requires `credential:manage`.
 func (s *AgentsService) Delete(ctx context.Context, agentType string, options ...CallOption) error {
@@ -2386,7 +2386,8 @@ func (s *ProjectsService) Update(ctx context.Context, projectID string, body Pro
 	return fetch[*Project](ctx, s.client, &call{route: "PATCH /api/v1/projects/{projectId}", path: []any{projectID}, body: body, statuses: []int{200}, options: options})
 }
 
-// Delete deletes a project and its configuration. Its sessions are kept, including their `projectId`.
+// Delete deletes a project and its configuration. Its sessions are kept, including their `projectId`. While automations or integrations use it,
+// the request fails with `CONFLICT`, which names them.
 //
 // `DELETE /api/v1/projects/{projectId}`. Requires `project:manage`.
 func (s *ProjectsService) Delete(ctx context.Context, projectID string, options ...CallOption) error {

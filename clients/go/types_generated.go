@@ -10024,7 +10024,7 @@ type CredentialPage struct {
 type Credential struct {
 	// Name of a credential, and of the environment variable by which agents receive it.
 	Name string `json:"name"`
-	// Paths of what uses the credential, for example `agents/claude`. Empty if nothing does.
+	// Paths of what uses the credential, for example `agents/claude`, `mcp-servers/docs` or `repositories/{repositoryId}`. Empty if nothing does.
 	UsedBy []string `json:"usedBy" zero:"[]"`
 	// Time of the last use, to within 5 minutes. Absent before the first one.
 	LastUsedAt *time.Time `json:"lastUsedAt,omitzero"`
@@ -10190,6 +10190,8 @@ type AcceptedInvitation struct {
 	TenantID string `json:"tenantId"`
 	// Role of the member.
 	Role string `json:"role"`
+	// Role of the invitation. Present if the person was a member already, and keeps another role.
+	InvitedRole *string `json:"invitedRole,omitzero"`
 }
 
 // IntegrationsListParams: Parameters of `GET /api/v1/integrations`.
@@ -10975,6 +10977,8 @@ type UsagePage struct {
 	Items []UsageItem `json:"items" zero:"[]"`
 	// Pass it as `cursor` to get the next page. Null on the last page.
 	NextCursor *string `json:"nextCursor"`
+	// Limits of the caller as a member. Only their own usage has them, and only if there are any.
+	Limits *SpendingLimits `json:"limits,omitzero"`
 }
 
 // UsageItem: Usage of all turns in a group.
@@ -11011,6 +11015,22 @@ type UsageItem struct {
 	Credits string `json:"credits"`
 	// Price of the turns that were not charged because the tenant was never granted credits. Absent if it is 0.
 	UnchargedCredits *string `json:"unchargedCredits,omitzero"`
+}
+
+// SpendingLimits: Limits by day and month.
+type SpendingLimits struct {
+	// Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted.
+	Day *SpendingLimit `json:"day,omitzero"`
+	// Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted.
+	Month *SpendingLimit `json:"month,omitzero"`
+}
+
+// SpendingLimit: Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted.
+type SpendingLimit struct {
+	// Amount above which the journal gets an entry `budget.exceeded`, once in each day or month.
+	Soft *string `json:"soft,omitzero"`
+	// Amount that is not exceeded: turns that would exceed it fail with `BUDGET_EXCEEDED`.
+	Hard *string `json:"hard,omitzero"`
 }
 
 // BillingOwnUsageParams: Parameters of `GET /api/v1/billing/usage/own`.
@@ -11052,8 +11072,9 @@ type CreditGrant struct {
 // longer-lived cache or the provider's tools.
 //
 // A turn that an agent starts by itself counts for the member who sent the last
-// prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. With `rejectUncovered`, tests of agents
-// and the demonstrations still run. An automation's agent that has finished when its run exceeds a cost limit keeps its result.
+// prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. A hard limit notifies the owners.
+// With `rejectUncovered`, tests of agents and the demonstrations still run. An automation's agent that has finished when its run exceeds
+// a cost limit keeps its result.
 type TenantBudget struct {
 	// Limits for the tenant as a whole.
 	Tenant *SpendingLimits `json:"tenant,omitzero"`
@@ -11069,22 +11090,6 @@ type TenantBudget struct {
 	RejectUncovered *bool `json:"rejectUncovered,omitzero"`
 	// Agents whose turns count against no limit, because they have no price. Demonstrations are not listed. Absent if there are none.
 	UncoveredAgents []string `json:"uncoveredAgents,omitzero"`
-}
-
-// SpendingLimits: Limits by day and month.
-type SpendingLimits struct {
-	// Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted.
-	Day *SpendingLimit `json:"day,omitzero"`
-	// Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted.
-	Month *SpendingLimit `json:"month,omitzero"`
-}
-
-// SpendingLimit: Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted.
-type SpendingLimit struct {
-	// Amount above which the journal gets an entry `budget.exceeded`, once in each day or month.
-	Soft *string `json:"soft,omitzero"`
-	// Amount that is not exceeded: turns that would exceed it fail with `BUDGET_EXCEEDED`.
-	Hard *string `json:"hard,omitzero"`
 }
 
 // Budget: Budget of a tenant. It applies to the turns of agents that have a price, whether or not they are charged.

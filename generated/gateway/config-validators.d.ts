@@ -19,5 +19,6 @@ export declare const PushMessage: Validator;
 export declare const RepositoryFile: Validator;
 export declare const ReviewerAnswer: Validator;
 export declare const RoomsFile: Validator;
+export declare const SignInMethods: Validator;
 export declare const ToAgentHost: Validator;
 export declare const WebhookNotification: Validator;

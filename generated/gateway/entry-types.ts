@@ -173,6 +173,7 @@ export const ENTRY_TYPES: readonly (keyof JournalData)[] = [
   "credits.granted",
   "budget.changed",
   "budget.exceeded",
+  "budget.reached",
   "automation.created",
   "automation.changed",
   "automation.paused",

@@ -4458,7 +4458,7 @@ export interface RepositoriesOperations<Call> {
 
   /**
    * Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
-   * or deliver.
+   * or deliver. While projects or automations use it, the request fails with `CONFLICT`, which names them.
    *
    * Its permission rules are deleted. The mirror is removed within a day after the last of its sessions.
    */
@@ -5059,7 +5059,7 @@ export interface AgentsOperations<Call> {
   /**
    * Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its price is removed if the caller has `billing:write`, and
    * otherwise applies to the next agent of that type. Its sessions stay readable, and their next turns fail with `AGENT_NOT_FOUND`.
-   * Fails with `CONFLICT` for a built-in agent or one of the operator.
+   * Fails with `CONFLICT` for a built-in agent or one of the operator, and while projects, automations or integrations name it.
    */
   readonly delete: (input: AgentsDeleteInput, call: Call) => Promise<AgentsDeleteResult>;
 }
@@ -5341,7 +5341,10 @@ export interface ProjectsOperations<Call> {
   /** Updates a project. Omitted fields stay unchanged. Fails with `NOT_FOUND` if the project does not exist. */
   readonly update: (input: ProjectsUpdateInput, call: Call) => Promise<ProjectsUpdateResult>;
 
-  /** Deletes a project and its configuration. Its sessions are kept, including their `projectId`. */
+  /**
+   * Deletes a project and its configuration. Its sessions are kept, including their `projectId`. While automations or integrations use it,
+   * the request fails with `CONFLICT`, which names them.
+   */
   readonly delete: (input: ProjectsDeleteInput, call: Call) => Promise<ProjectsDeleteResult>;
 }
 

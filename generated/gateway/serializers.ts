@@ -1555,7 +1555,9 @@ export function serializeInvitationWithToken(value: InvitationWithToken): string
 }
 
 export function serializeAcceptedInvitation(value: AcceptedInvitation): string {
-  return "{\"tenantId\":" + JSON.stringify(value.tenantId) + ",\"role\":" + JSON.stringify(value.role) + "}";
+  let json = "{\"tenantId\":" + JSON.stringify(value.tenantId) + ",\"role\":" + JSON.stringify(value.role);
+  if (value.invitedRole !== undefined) json += ",\"invitedRole\":" + JSON.stringify(value.invitedRole);
+  return json + "}";
 }
 
 export function serializeIntegrationPage(value: IntegrationPage): string {
@@ -1688,7 +1690,9 @@ export function serializeLedgerPage(value: LedgerPage): string {
 }
 
 export function serializeUsagePage(value: UsagePage): string {
-  return "{\"items\":" + `[${value.items.map(serializeUsageItem).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor)) + "}";
+  let json = "{\"items\":" + `[${value.items.map(serializeUsageItem).join(",")}]` + ",\"nextCursor\":" + (value.nextCursor === null ? "null" : JSON.stringify(value.nextCursor));
+  if (value.limits !== undefined) json += ",\"limits\":" + serializeSpendingLimits(value.limits);
+  return json + "}";
 }
 
 export function serializeCreditGrant(value: CreditGrant): string {

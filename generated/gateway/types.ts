@@ -5,6 +5,8 @@ export interface AcceptedInvitation {
   tenantId: TenantId;
   /** Role of the member. */
   role: RoleName;
+  /** Role of the invitation. Present if the person was a member already, and keeps another role. */
+  invitedRole?: RoleName;
 }
 
 /** Versions of a pull request's settings or code. */
@@ -26,6 +28,22 @@ export interface AccessTokenRequest {
   tenantId: string;
   /** Latest refresh token of a program. A browser sends its cookie instead. */
   refreshToken?: string;
+}
+
+/** The address of an account. */
+export interface AccountAddress {
+  /** Email address. */
+  email: string;
+}
+
+/** A passkey of an account. */
+export interface AccountPasskey {
+  /** ID of the passkey. */
+  id: string;
+  /** Name of its device. */
+  name?: string | null;
+  /** Creation time. */
+  createdAt: Instant;
 }
 
 /** A single sign-on provider, as people see it. */
@@ -82,6 +100,20 @@ export interface AccountTenants {
   tenants: AccountTenant[];
   /** Present if further tenants require single sign-on. */
   needsSso?: true;
+}
+
+/** A person with a built-in account. */
+export interface AccountUser {
+  /** User ID of the person. */
+  id: UserId;
+  /** Name that the person has entered. */
+  name: string;
+  /** Address of the account. */
+  email: string;
+  /** Whether the person has confirmed the address. */
+  emailVerified: boolean;
+  /** Whether a sign-in needs a code. */
+  twoFactorEnabled?: boolean | null;
 }
 
 /** Confirms that a message was accepted and its effect recorded. */
@@ -3355,7 +3387,7 @@ export interface CreateSession {
  */
 export interface Credential {
   name: CredentialName;
-  /** Paths of what uses the credential, for example `agents/claude`. Empty if nothing does. */
+  /** Paths of what uses the credential, for example `agents/claude`, `mcp-servers/docs` or `repositories/{repositoryId}`. Empty if nothing does. */
   usedBy: string[];
   /** Time of the last use, to within 5 minutes. Absent before the first one. */
   lastUsedAt?: Instant;
@@ -3430,6 +3462,23 @@ export interface CreditGrant {
  * weekdays.
  */
 export type CronPattern = string;
+
+/** The password of an account. */
+export interface CurrentPassword {
+  /** Password of the account. */
+  password: string;
+}
+
+/** The sign-in of a browser. */
+export interface CurrentSignIn {
+  /** The person. */
+  user: AccountUser;
+  /** Origin of the sign-in. */
+  session: {
+    /** ID of the provider, after single sign-on. */
+    provider?: string | null;
+  };
+}
 
 /** Opaque pagination cursor. Pass it back unchanged. */
 export type Cursor = string;
@@ -3624,6 +3673,12 @@ export interface DeviceTokenRequest {
   client_id: "diminuendo-cli";
   /** The `device_code` of the codes. */
   device_code: string;
+}
+
+/** Selects the request of a device. */
+export interface DeviceUserCode {
+  /** Code that the device shows. */
+  userCode: string;
 }
 
 /**
@@ -6524,6 +6579,11 @@ export interface JournalData {
     /** Period of the limit. */
     period: "day" | "month";
   };
+  /** A hard limit has rejected a turn. The subject is that of `budget.exceeded`. A gateway does not record further rejections in the period. */
+  "budget.reached": {
+    /** Period of the limit. */
+    period: "day" | "month";
+  };
   /** An automation was created. */
   "automation.created": {
   };
@@ -7475,6 +7535,16 @@ export interface ModelUsage {
   unchargedCredits?: Decimal;
 }
 
+/** Request for an account. */
+export interface NewAccount {
+  /** Name of the person. */
+  name: string;
+  /** Email address. */
+  email: string;
+  /** Password of the account. */
+  password: string;
+}
+
 /** Request body for adding or replacing an agent. Other fields, such as `passEnv` and `sandbox`, fail with `INVALID_MESSAGE`. */
 export interface NewAgent {
   /** Provider or protocol of the model's endpoint. Required with `model`. */
@@ -8367,9 +8437,17 @@ export interface OmittedParts {
   count: Count;
 }
 
+/** A second factor. */
+export interface OneTimeCode {
+  /** The code, which works once. */
+  code: string;
+}
+
 /** A valid invitation. */
 export interface OpenedInvitation {
   success: true;
+  /** Invited address; absent if the invitation is for anybody. */
+  email?: string;
   /** Invited address, if it has an account already. */
   account?: string;
 }
@@ -8434,6 +8512,50 @@ export interface PairingLink {
   link: string;
   /** End of the link's validity, after `pairingTime`. A restart of the gateway also ends it. */
   expiresAt: Instant;
+}
+
+/** Result of a WebAuthn ceremony. */
+export interface PasskeyProof {
+  /** The credential, in the JSON form of WebAuthn. */
+  response: unknown;
+  /** Name of a new passkey. */
+  name?: string;
+}
+
+/** Selects a passkey. */
+export interface PasskeyReference {
+  /** ID of the passkey. */
+  id: string;
+}
+
+/** Result of a sign-in with a password. */
+export interface PasswordAccepted {
+  /** True if the sign-in still needs a code. */
+  twoFactorRedirect?: boolean;
+}
+
+/** Request for a new password by the current one. */
+export interface PasswordChange {
+  /** Password of the account. */
+  currentPassword: string;
+  /** Password of 15 to 128 characters. */
+  newPassword: string;
+}
+
+/** Request for a new password by a link. */
+export interface PasswordReset {
+  /** Token in the link. */
+  token: string;
+  /** Password of 15 to 128 characters. */
+  newPassword: string;
+}
+
+/** Request for a sign-in with a password. */
+export interface PasswordSignIn {
+  /** Email address. */
+  email: string;
+  /** Password of the account. */
+  password: string;
 }
 
 /** An operation of a JSON Patch (RFC 6902). */
@@ -8976,6 +9098,18 @@ export interface ProviderDirectory {
   scimUrl: string;
   /** Whether the SCIM endpoints accept a token. */
   hasScimToken: boolean;
+}
+
+/** Start of single sign-on. */
+export interface ProviderSignInRequest {
+  /** ID of the provider. */
+  providerId?: string;
+  /** Address whose domain selects the provider, in place of `providerId`. */
+  email?: string;
+  /** Page of the gateway that the browser returns to. */
+  callbackURL: string;
+  /** Page that it returns to after a failure, with the query parameters `error` and `service`. */
+  errorCallbackURL?: string;
 }
 
 /**
@@ -11500,11 +11634,39 @@ export interface SignInError {
   error_description?: string;
 }
 
+/** An issuer at which people sign in, by the authorization code flow with PKCE (RFC 7636). */
+export interface SignInIssuer {
+  /** Name by which people recognize it. */
+  name: string;
+  /** Client ID of the gateway's pages. */
+  clientId: string;
+  /** Requested scopes, separated by spaces. */
+  scope: string;
+  /** Requested audience of the token. */
+  audience?: string;
+  /** URL of the page for signing in. */
+  authorizationEndpoint: string;
+  /** URL at which the code is redeemed. */
+  tokenEndpoint: string;
+}
+
 /**
  * A way to sign in: `password`, `passkey`, `sso` for the provider of a tenant, `github`, `google`, `microsoft`, `device` for a command
  * line that another sign-in has approved, or `application` for a client of MCP that it has allowed. Later versions may add others.
  */
 export type SignInMethod = string;
+
+/** JSON in the attribute `data-sign-in` of the gateway's pages. Without issuers and accounts, people enter a token. */
+export interface SignInMethods {
+  /** External identity providers. */
+  issuers?: SignInIssuer[];
+  /** Present if people have their accounts at the gateway itself. */
+  hasAccounts?: true;
+  /** Whether the gateway can send links by email. */
+  canSendEmail?: boolean;
+  /** Whether people may create an account without an invitation. */
+  isOpen?: boolean;
+}
 
 /** Proof of a sign-in. */
 export interface SignInProof {
@@ -12133,8 +12295,9 @@ export interface Tenant {
  * longer-lived cache or the provider's tools.
  *
  * A turn that an agent starts by itself counts for the member who sent the last
- * prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. With `rejectUncovered`, tests of agents
- * and the demonstrations still run. An automation's agent that has finished when its run exceeds a cost limit keeps its result.
+ * prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. A hard limit notifies the owners.
+ * With `rejectUncovered`, tests of agents and the demonstrations still run. An automation's agent that has finished when its run exceeds
+ * a cost limit keeps its result.
  */
 export interface TenantBudget {
   /** Limits for the tenant as a whole. */
@@ -13086,6 +13249,14 @@ export interface TurnUsage {
   unchargedCredits?: Decimal;
 }
 
+/** Secrets of two-factor authentication. */
+export interface TwoFactorEnrolment {
+  /** URI for the authenticator app. */
+  totpURI: string;
+  /** Codes that each work once in place of the app. */
+  backupCodes: string[];
+}
+
 /** Unarchives a session. Has no effect if the session is not archived. */
 export interface UnarchiveSession {
   type: "unarchive_session";
@@ -13286,6 +13457,8 @@ export interface UsagePage {
   items: UsageItem[];
   /** Pass it as `cursor` to get the next page. Null on the last page. */
   nextCursor: Cursor | null;
+  /** Limits of the caller as a member. Only their own usage has them, and only if there are any. */
+  limits?: SpendingLimits;
 }
 
 /** Usage of the turn so far. */

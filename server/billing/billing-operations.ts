@@ -10,7 +10,7 @@ import type { Membership } from "../core/request/membership.ts";
 import { decodeCursor, encodeCursor, offsetInCursor, paginate } from "../core/request/paging.ts";
 import { checkPreconditions, versioned } from "../core/request/resource.ts";
 import type { Queue } from "../core/util/queues.ts";
-import { uncoveredAgents } from "./budget.ts";
+import { memberLimits, uncoveredAgents } from "./budget.ts";
 import type { BudgetStore, StoredBudget } from "./budget-store.ts";
 import { checkBudget } from "./check-budget.ts";
 import { grantCredits } from "./grant.ts";
@@ -81,8 +81,11 @@ export class BillingOperations implements rest.BillingOperations<Call> {
     return { status: 200, body: { items, nextCursor } } as const;
   }
 
-  ownUsage(input: rest.BillingOwnUsageInput, call: Call) {
-    return this.usage({ ...input, userId: call.membership.userId }, call);
+  async ownUsage(input: rest.BillingOwnUsageInput, call: Call) {
+    const { tenantId, userId } = call.membership;
+    const { status, body } = await this.usage({ ...input, userId }, call);
+    const limits = memberLimits((await this.#options.budgets.read(tenantId)).budget, userId);
+    return { status, body: { ...body, ...(Object.keys(limits).length > 0 && { limits }) } };
   }
 
   async grant({ body }: rest.BillingGrantInput, call: Call) {

@@ -25,9 +25,14 @@ const NAME_LENGTH: Readonly<Record<Period, number>> = { day: 10, month: 7 };
 
 /** Returns the limits for a turn that a user starts. A member's own amount replaces only the same one for each member. Pure. */
 export function limitsFor(budget: Budget, userId: string, now: number): AppliedLimit[] {
+  return [...applied(budget.tenant, "", now), ...applied(memberLimits(budget, userId), userId, now)];
+}
+
+/** Returns the limits of a member: their own amounts, else those of each member. Pure. */
+export function memberLimits(budget: Budget, userId: string): SpendingLimits {
   const [{ eachMember }, own] = [budget, ownLimits(budget, userId)];
-  const ofMember = Object.fromEntries(PERIODS.map((period) => [period, { ...eachMember?.[period], ...own?.[period] }]));
-  return [...applied(budget.tenant, "", now), ...applied(ofMember, userId, now)];
+  const limits = PERIODS.map((period) => [period, { ...eachMember?.[period], ...own?.[period] }] as const);
+  return Object.fromEntries(limits.filter(([, limit]) => Object.keys(limit).length > 0));
 }
 
 /** Returns the limits that a budget has for one member; undefined if it does not name them. */

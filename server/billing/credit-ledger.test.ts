@@ -230,7 +230,7 @@ test.each([
   ["the day of each member", { eachMember: { day: { hard: "11" } } }, 2 * HOUR, "day"],
   ["the month of one member", { eachMember: { month: { hard: "1" } }, members: { ada: { month: { hard: "11" } } } }, 2 * HOUR, "month"],
 ])("the hard limit for %s holds until its end", async (_name, budget, remaining, period) => {
-  const { reserve, end, later } = await ledgerWith("100", budget);
+  const { storage, reserve, end, later } = await ledgerWith("100", budget);
   const turnId = randomUUID();
   await reserve(turnId);
   await end(turnId, "6");
@@ -243,6 +243,7 @@ test.each([
   );
   later(remaining - 1);
   await expect(reserve()).rejects.toMatchObject({ code: "BUDGET_EXCEEDED" });
+  expect(await storage.query(REGISTRY, "SELECT data FROM journal WHERE type = 'budget.reached'", [])).toHaveLength(1);
   later(1);
   expect(await reserve()).toBe("5");
 });

@@ -10,7 +10,7 @@ import {
   type SideQuestionIds,
   sideQuestionStatements,
 } from "../core/storage/credit-entries.ts";
-import { BY_GATEWAY, journalEntry } from "../core/storage/journal-entry.ts";
+import { BY_GATEWAY, type EntryDraft, eventEntry, journalEntry } from "../core/storage/journal-entry.ts";
 import type { Statement } from "../core/storage/requests.ts";
 import type { Storage } from "../core/storage/storage.ts";
 import { type AppliedLimit, limitsFor } from "./budget.ts";
@@ -44,6 +44,8 @@ export class CreditLedger {
   readonly #storage: Storage;
   readonly #budgets: Pick<BudgetStore, "read">;
   readonly #now: () => number;
+  /** The last rejection that the journal has for each limit, as its period and amount. */
+  readonly #reported = new Map<string, string>();
 
   constructor(storage: Storage, budgets: Pick<BudgetStore, "read">, now: () => number) {
     this.#storage = storage;
@@ -198,7 +200,7 @@ export class CreditLedger {
     return state as ReservationState;
   }
 
-  /** Returns the error for the first hard limit that does not cover an amount; null if all do. */
+  /** Returns the error for the first hard limit that does not cover an amount, and records that once; null if all do. */
   async #budgetRejection(
     { tenantId, sessionId }: Pick<Reservation, "tenantId" | "sessionId">,
     limits: readonly AppliedLimit[],
@@ -209,9 +211,16 @@ export class CreditLedger {
       if (hard === null) continue;
       const [row] = await this.#storage.query<{ spent: number }>(registryOf(tenantId), `SELECT ${SPENT} AS spent`, [name, userId]);
       if ((row?.spent ?? 0) + amount <= hard) continue;
+      const [limit, state] = [JSON.stringify([tenantId, userId, period]), `${name} ${hard}`];
+      if (this.#reported.get(limit) !== state) {
+        this.#reported.set(limit, state);
+        await this.#storage.transact(registryOf(tenantId), [
+          eventEntry(BY_GATEWAY, limitEntry("budget.reached", { period, userId }, hard)),
+        ]);
+      }
       const whose = userId === "" ? "The tenant's budget" : "The member's budget";
       const until = `${new Date(endsAt).toISOString().slice(0, 16)}Z`;
-      const message = `${whose} of ${fromMicros(hard)} credits a ${period} does not cover ${purpose}. The next ${period} begins at ${until}.`;
+      const message = `${whose} of ${fromMicros(hard)} credits a ${period} does not cover ${purpose}. The next ${period} begins at ${until}. An owner or billing administrator can raise the limit.`;
       return new GatewayError("BUDGET_EXCEEDED", message, { sessionId, retryAfterMs: Math.max(0, endsAt - this.#now()) });
     }
     return null;
@@ -239,11 +248,19 @@ function countExceeded({ name, userId, soft }: AppliedLimit): Statement[] {
 /** Returns the statements that record once in each period that a soft limit is exceeded. */
 function reportExceeded({ period, name, userId, soft }: AppliedLimit): Statement[] {
   if (soft === null) return [];
-  const subject = userId === "" ? "billing/budget" : `members/${userId}`;
   return [
     { sql: `UPDATE credit_sums SET is_reported = 1 WHERE ${IS_UNREPORTED}`, params: [name, userId, soft] },
-    journalEntry(BY_GATEWAY, { type: "budget.exceeded", subject, data: { period }, before: null, after: { limit: fromMicros(soft) } }),
+    journalEntry(BY_GATEWAY, limitEntry("budget.exceeded", { period, userId }, soft)),
   ];
+}
+
+function limitEntry(
+  type: "budget.exceeded" | "budget.reached",
+  { period, userId }: Pick<AppliedLimit, "period" | "userId">,
+  amount: number,
+): EntryDraft {
+  const subject = userId === "" ? "billing/budget" : `members/${userId}`;
+  return { type, subject, data: { period }, before: null, after: { limit: fromMicros(amount) } };
 }
 
 function registryOf(tenantId: string): { kind: "registry"; tenantId: string } {

@@ -6,6 +6,7 @@ import type * as rest from "../../generated/gateway/operations.ts";
 import type { AutoReview, Repository, RepositoryPatch } from "../../generated/gateway/types.ts";
 import { waitAtMost } from "../../packages/async/timeout.ts";
 import type { Catalogues } from "../agents/catalogue.ts";
+import { checkUnused } from "../core/modules/dependents.ts";
 import type { ModuleContext } from "../core/modules/module.ts";
 import { requirePermission } from "../core/request/authorize.ts";
 import type { Call } from "../core/request/call.ts";
@@ -38,7 +39,7 @@ import { committedPaths, workingPaths } from "./remotes/remote-paths.ts";
 import type { Credentials, Remotes } from "./remotes/remotes.ts";
 import { type RepositoryFields, withReview, withVersions } from "./remotes/repository-store.ts";
 
-export interface RepositoriesOptions extends Pick<ModuleContext, "now"> {
+export interface RepositoriesOptions extends Pick<ModuleContext, "modules" | "now"> {
   readonly store: CheckedRepositories;
   readonly registration: Registration;
   readonly remotes: Remotes;
@@ -140,6 +141,7 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
     await retryOnConflict(async () => {
       const repository = await this.#find(repositoryId, call);
       checkPreconditions(preconditions, repository.version, "repository");
+      await checkUnused(this.#options.modules, call.membership, "repository", repositoryId);
       await store.delete(tenantId, repository, call.actor);
     });
     await hostGrants.deleteOfRepository(tenantId, repositoryId);

@@ -144,6 +144,9 @@ test("a private repository fails with the cause until it has a credential", asyn
   expect(await call("PATCH", `repositories/${id}`, { credential: "TOKEN" })).toMatchObject({ code: "NOT_FOUND" });
   await call("PUT", "credentials/TOKEN", { value: "s3cr3t-of-the-server" });
   await call("PATCH", `repositories/${id}`, { credential: "TOKEN" });
+  expect(await call("GET", "credentials/TOKEN")).toMatchObject({ usedBy: [`repositories/${id}`] });
+  await call("POST", "projects", { name: "Shop", source: { repositoryId: id } });
+  expect(await call("DELETE", `repositories/${id}`)).toMatchObject({ code: "CONFLICT", detail: expect.stringContaining('project "Shop"') });
   expect(await call("GET", `repositories/${id}/branches`)).toMatchObject({ items: [{ name: "main" }] });
 });
 

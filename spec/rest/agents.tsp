@@ -126,7 +126,7 @@ interface Agents {
   /**
    * Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its price is removed if the caller has `billing:write`, and
    * otherwise applies to the next agent of that type. Its sessions stay readable, and their next turns fail with `AGENT_NOT_FOUND`.
-   * Fails with `CONFLICT` for a built-in agent or one of the operator.
+   * Fails with `CONFLICT` for a built-in agent or one of the operator, and while projects, automations or integrations name it.
    */
   @summary("Deletes an agent")
   @delete
@@ -134,7 +134,8 @@ interface Agents {
   @permission(Permission.credentialManage)
   @stepUp
   @raises(
-    ErrorCode.STEP_UP_REQUIRED, ErrorCode.AGENT_NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED
+    ErrorCode.STEP_UP_REQUIRED, ErrorCode.AGENT_NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
+    ErrorCode.CONFIG_UNAVAILABLE
   )
   delete(@path agentType: AgentType, ...VersionedRequest): Deleted | Problem;
 }

@@ -213,7 +213,10 @@ model UsageItem {
 }
 
 /** A page of usage: days in their order, everything else by credits, charged or not, then by tokens, the most first. */
-model UsagePage is Page<UsageItem>;
+model UsagePage is Page<UsageItem> {
+  /** Limits of the caller as a member. Only their own usage has them, and only if there are any. */
+  limits?: SpendingLimits;
+}
 
 /** Limits for the credits that turns spend or have reserved in a day or month (UTC). A turn belongs to the day on which it was accepted. */
 model SpendingLimit {
@@ -262,8 +265,9 @@ model Budget {
  * longer-lived cache or the provider's tools.
  *
  * A turn that an agent starts by itself counts for the member who sent the last
- * prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. With `rejectUncovered`, tests of agents
- * and the demonstrations still run. An automation's agent that has finished when its run exceeds a cost limit keeps its result.
+ * prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. A hard limit notifies the owners.
+ * With `rejectUncovered`, tests of agents and the demonstrations still run. An automation's agent that has finished when its run exceeds
+ * a cost limit keeps its result.
  */
 model TenantBudget {
   ...Budget;
@@ -285,6 +289,12 @@ model BillingEntries {
 
   /** A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member. */
   `budget.exceeded`: {
+    /** Period of the limit. */
+    period: "day" | "month";
+  };
+
+  /** A hard limit has rejected a turn. The subject is that of `budget.exceeded`. A gateway does not record further rejections in the period. */
+  `budget.reached`: {
     /** Period of the limit. */
     period: "day" | "month";
   };

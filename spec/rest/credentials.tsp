@@ -32,7 +32,7 @@ scalar CredentialName extends string;
 model Credential {
   name: CredentialName;
 
-  /** Paths of what uses the credential, for example `agents/claude`. Empty if nothing does. */
+  /** Paths of what uses the credential, for example `agents/claude`, `mcp-servers/docs` or `repositories/{repositoryId}`. Empty if nothing does. */
   usedBy: string[];
 
   /** Time of the last use, to within 5 minutes. Absent before the first one. */

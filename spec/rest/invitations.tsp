@@ -89,6 +89,9 @@ model AcceptedInvitation {
 
   /** Role of the member. */
   role: RoleName;
+
+  /** Role of the invitation. Present if the person was a member already, and keeps another role. */
+  invitedRole?: RoleName;
 }
 
 @route("/api/v1/invitations")

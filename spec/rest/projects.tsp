@@ -133,10 +133,13 @@ interface Projects {
   )
   update(@path projectId: ProjectId, ...VersionedRequest, @body body: ProjectPatch): Versioned<Project> | Problem;
 
-  /** Deletes a project and its configuration. Its sessions are kept, including their `projectId`. */
+  /**
+   * Deletes a project and its configuration. Its sessions are kept, including their `projectId`. While automations or integrations use it,
+   * the request fails with `CONFLICT`, which names them.
+   */
   @delete
   @route("/{projectId}")
   @permission(Permission.projectManage)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE)
   delete(@path projectId: ProjectId, ...VersionedRequest): Deleted | Problem;
 }

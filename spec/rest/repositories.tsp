@@ -346,14 +346,14 @@ interface Repositories {
 
   /**
    * Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
-   * or deliver.
+   * or deliver. While projects or automations use it, the request fails with `CONFLICT`, which names them.
    *
    * Its permission rules are deleted. The mirror is removed within a day after the last of its sessions.
    */
   @delete
   @route("/{repositoryId}")
   @permission(Permission.integrationManage)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE)
   delete(@path repositoryId: RepositoryId, ...VersionedRequest): Deleted | Problem;
 
   /** Lists the branches of a repository. Fails with `INVALID_STATE` until it is mirrored. */

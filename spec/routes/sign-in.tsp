@@ -184,6 +184,9 @@ model InvitationToOpen {
 model OpenedInvitation {
   success: true;
 
+  /** Invited address; absent if the invitation is for anybody. */
+  email?: string;
+
   /** Invited address, if it has an account already. */
   account?: string;
 }
@@ -316,7 +319,7 @@ interface SignIn {
   /** Accepts the opened invitation. Needs the cookies of the sign-in and of the invitation. Fails with `INVITATION_INVALID`. */
   @post
   @route("/accept")
-  accept(@body body: {}): AccountTenant | SignInFailure;
+  accept(@body body: {}): AcceptedInvitation | SignInFailure;
 
   /** Lists the offered single sign-on providers. */
   @get

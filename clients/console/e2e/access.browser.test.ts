@@ -114,7 +114,7 @@ test("a credential is stored, replaced and deleted, and its value is never shown
   await form.getByRole("button", { name: "Save" }).click();
   await page.getByRole("dialog", { name: "Confirm that it is you" }).getByLabel("Password").fill(PASSWORD);
   await page.keyboard.press("Enter");
-  await page.getByText("for no agent · not used yet").waitFor();
+  await page.getByText("for nothing · not used yet").waitFor();
   await expectGoodPage(opened);
   const act = async (action: string) => {
     await page.getByRole("button", { name: "Actions for DEPLOY_KEY" }).click();

@@ -61,6 +61,8 @@ export interface Module {
   readonly purge?: PurgeStep;
   /** Returns the checks that `/ready` makes for this module. */
   dependencies?(): readonly Dependency[];
+  /** Lists the resources that need others. Those cannot be deleted meanwhile. */
+  dependents?(tenantId: string): Promise<readonly Dependent[]>;
   /** Lists what acts in a member's name. */
   holdingsOf?(tenantId: string, userId: string): Promise<readonly Holding[]>;
   /**
@@ -100,6 +102,14 @@ export interface Module {
 export interface NamedModule extends Omit<Module, "operations" | "messages"> {
   /** Identifies the module in the log and in errors. */
   readonly name: string;
+}
+
+/** A resource that fails without others. */
+export interface Dependent {
+  readonly kind: "automation" | "integration" | "project";
+  readonly name: string;
+  /** IDs of the needed resources, by kind. */
+  readonly needs: Partial<Record<"agent" | "project" | "repository", readonly (string | undefined)[]>>;
 }
 
 /** A column with encrypted secrets in the registry of each tenant. */

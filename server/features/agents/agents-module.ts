@@ -14,7 +14,7 @@ interface Needs {
 }
 
 /** Stores the agents that tenants add to the catalogue. */
-export function agentsModule({ storage, config, now }: ModuleContext, { parts, credentials, billing }: Needs) {
+export function agentsModule({ storage, config, modules, now }: ModuleContext, { parts, credentials, billing }: Needs) {
   const { catalogues, sandboxPolicy, mcpStore, outdateAgents } = parts;
   const tenantAgents = new TenantAgents({
     store: new AgentStore(storage),
@@ -25,6 +25,7 @@ export function agentsModule({ storage, config, now }: ModuleContext, { parts, c
     credentialUsers: new CredentialUsers({ catalogues, mcpStore, outdateAgents }),
     limits: { networks: config.integrationNetworks, mountsPaths: config.devMode },
     config,
+    modules,
     sandboxPolicy,
     outdateAgents,
     now,

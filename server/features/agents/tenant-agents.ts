@@ -8,6 +8,7 @@ import type { AgentTrial, TenantAgent, TenantAgentSource, TenantLimits } from ".
 import type { BillingOperations } from "../../billing/billing-operations.ts";
 import { escapesLimits } from "../../billing/budget.ts";
 import type { BudgetStore } from "../../billing/budget-store.ts";
+import { checkUnused } from "../../core/modules/dependents.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
@@ -20,7 +21,7 @@ import { storeActor } from "../settings/config-caller.ts";
 import { checkAgent, configOfProgram, NEEDS_SANDBOX, resolveAgent } from "./agent-definition.ts";
 import type { AgentStore, StoredAgent } from "./agent-store.ts";
 
-export interface TenantAgentsOptions extends Pick<ModuleContext, "config" | "now"> {
+export interface TenantAgentsOptions extends Pick<ModuleContext, "config" | "modules" | "now"> {
   readonly store: AgentStore;
   readonly catalogue: Pick<AgentCatalogue, "entries">;
   readonly credentials: Pick<Credentials, "write">;
@@ -105,6 +106,7 @@ export class TenantAgents implements AgentWriter {
       const before = find(await store.list(tenantId), agentType);
       if (before === null) throw new GatewayError("AGENT_NOT_FOUND", "The agent catalogue has no such agent type.");
       checkPreconditions(preconditions, before.revision, "agent");
+      await checkUnused(this.#options.modules, membership, "agent", agentType);
       await store.delete(tenantId, actor, before);
     });
     // Otherwise the caller could remove a price by adding the agent again.

@@ -1,3 +1,4 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { EncryptedColumn, Module, ModuleContext } from "../../core/modules/module.ts";
 import type { People } from "../../identity/people/people-module.ts";
 import type { landingsModule } from "../../repositories/landings/landings-module.ts";
@@ -40,7 +41,7 @@ export function automationsModule(context: ModuleContext, needs: Needs) {
   const { directory, broadcaster, catalogues, owners, sessions, turns, background, sandboxPolicy } = needs.sessions;
   const { members } = needs.people;
   const { defaultAgent, hasProject } = needs.settings;
-  const agents = new AgentTurns({ ...context, owners, turns, broadcaster, members, sessions, background });
+  const agents = new AgentTurns({ ...context, owners, turns, broadcaster, members, sessions, background, hasProject });
   const decisions = new Decisions();
   if (gateways.isCluster) decisions.follow(storage);
   const stores = {
@@ -90,6 +91,12 @@ export function automationsModule(context: ModuleContext, needs: Needs) {
     readers: [gateways.isCluster ? withStops(reader) : reader],
     encryptedColumns: [AUTOMATION_SECRETS],
     auditNames: [{ prefix: "automations/", table: "automations", id: "id", name: "name" }],
+    dependents: async (tenantId) =>
+      (await stores.automations.list(tenantId, Number.MAX_SAFE_INTEGER, LIMITS.automations)).map(({ name, definition }) => {
+        const { agentType, projectId, review, steps = [], policy } = definition;
+        const agent = [agentType, policy?.land?.reviewer, ...steps.flatMap((step) => ("agentType" in step ? step.agentType : []))];
+        return { kind: "automation", name, needs: { agent, project: [projectId], repository: [review?.repositoryId] } };
+      }),
     holdingsOf: (...member) => automations.holdingsOf(...member),
     onMemberRemoval: (...member) => automations.endingsOf(...member),
     tenantsToStart: () => automations.tenantsToOpen(),

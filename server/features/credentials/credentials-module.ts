@@ -2,6 +2,7 @@ import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { Person } from "../../core/request/membership.ts";
 import type { SealedRecords } from "../../core/util/sealed-record.ts";
 import type { People } from "../../identity/people/people-module.ts";
+import { RepositoryStore } from "../../repositories/remotes/repository-store.ts";
 import type { LaunchSettingsSource, StartingSession } from "../../sessions/agent/launch-settings.ts";
 import { WITHHELD_REASON, withholdsAccounts } from "../../sessions/credential-scope.ts";
 import type { Grant, OAuthSecrets, PendingSignIn } from "../../sessions/mcp/oauth-grant.ts";
@@ -71,6 +72,7 @@ export function credentialsModule(context: ModuleContext, needs: Needs) {
       credentials: new CredentialsOperations({
         credentials,
         users: new CredentialUsers({ catalogues, mcpStore, outdateAgents }),
+        repositories: new RepositoryStore(storage),
         rotation: new TenantsRotation({ rotation, storage, operators, sessions: directory, gateways }),
       }),
       personalCredentials: new PersonalCredentialsOperations({

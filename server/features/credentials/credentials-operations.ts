@@ -3,6 +3,7 @@ import type { Credential } from "../../../generated/gateway/types.ts";
 import type { Call } from "../../core/request/call.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import { checkPreconditions, created, found, versioned } from "../../core/request/resource.ts";
+import type { RepositoryStore } from "../../repositories/remotes/repository-store.ts";
 import { storeActor } from "../settings/config-caller.ts";
 import type { CredentialUsers } from "./credential-users.ts";
 import type { CredentialRecord, Credentials } from "./credentials.ts";
@@ -14,6 +15,7 @@ type UsersOf = (name: string) => string[];
 export interface CredentialsOperationsOptions {
   readonly credentials: Credentials;
   readonly users: CredentialUsers;
+  readonly repositories: Pick<RepositoryStore, "all">;
   readonly rotation: TenantsRotation;
 }
 
@@ -30,13 +32,13 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
 
   async list({ limit, cursor }: rest.CredentialsListInput, { membership }: Call) {
     const { items, nextCursor } = await this.#options.credentials.list(membership.tenantId, limit, cursor);
-    const usersOf = await this.#options.users.pathsIn(membership.tenantId);
+    const usersOf = await this.#usersIn(membership.tenantId);
     return { status: 200, body: { items: items.map((record) => this.#view(record, usersOf)), nextCursor } } as const;
   }
 
   async read({ name }: rest.CredentialsReadInput, { membership }: Call) {
     const record = found(await this.#options.credentials.read(membership.tenantId, name), "credential");
-    return versioned(record.revision, this.#view(record, await this.#options.users.pathsIn(membership.tenantId)));
+    return versioned(record.revision, this.#view(record, await this.#usersIn(membership.tenantId)));
   }
 
   async write({ name, body, ...preconditions }: rest.CredentialsWriteInput, { membership }: Call) {
@@ -48,7 +50,7 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
       check: (current) => checkPreconditions(preconditions, current?.revision ?? null, "credential"),
     });
     await this.#options.users.changed(membership.tenantId, [name]);
-    const view = this.#view(record, await this.#options.users.pathsIn(membership.tenantId));
+    const view = this.#view(record, await this.#usersIn(membership.tenantId));
     return isNew ? created(`credentials/${name}`, record.revision, view) : versioned(record.revision, view);
   }
 
@@ -68,6 +70,14 @@ export class CredentialsOperations implements rest.CredentialsOperations<Call> {
     const { keyId, reencrypted, unreadable } = await rotation.rotate(tenants, actor, http.closed, body.allTenants);
     const examples = unreadable.slice(0, SHOWN_UNREADABLE);
     return { status: 200, body: { keyId, reencrypted, unreadable: unreadable.length, examples } } as const;
+  }
+
+  async #usersIn(tenantId: string): Promise<UsersOf> {
+    const [usersOf, repositories] = await Promise.all([this.#options.users.pathsIn(tenantId), this.#options.repositories.all(tenantId)]);
+    return (name) => [
+      ...usersOf(name),
+      ...repositories.filter(({ credential }) => credential === name).map(({ id }) => `repositories/${id}`),
+    ];
   }
 
   #view({ name, lastUsedAt, updatedAt, updatedBy }: CredentialRecord, usersOf: UsersOf): Credential {

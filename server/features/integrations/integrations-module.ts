@@ -22,6 +22,12 @@ export function integrationsModule(context: ModuleContext) {
     github,
     operations: { github: new GithubOperations(github, journal, context), integrations: new IntegrationsOperations(service, store) },
     encryptedColumns: [INTEGRATION_SECRETS],
+    dependents: async (tenantId) =>
+      (await store.list(tenantId)).map(({ name, settings: { agentType, projectId } }) => ({
+        kind: "integration",
+        name,
+        needs: { agent: [agentType], project: [projectId] },
+      })),
     holdingsOf: async (tenantId, userId) =>
       (await store.list(tenantId)).flatMap(({ name: id, connectedBy, settings }) => [
         ...(connectedBy === userId ? [{ kind: "integration", id, outcome: "kept" } as const] : []),

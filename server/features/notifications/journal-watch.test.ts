@@ -23,6 +23,8 @@ test("each failure is told to whoever it concerns, the owners if that person has
   expect(await told("job.dead", "jobs/j1", dead)).toMatchObject({ userId: "owner", kind: "jobDead", subject: "jobs/j1" });
   const disabled = { reason: "gone", owner: "bob" };
   expect(await told("webhook.disabled", "webhooks/w1", disabled)).toMatchObject({ userId: "bob", kind: "webhookDisabled" });
+  const reached = { userId: "owner", text: expect.stringContaining("ada has reached the hard limit for this day") };
+  expect(await told("budget.reached", "members/ada", { period: "day" })).toMatchObject(reached);
   const exceeded = await told("budget.exceeded", "members/ada", { period: "day" });
   expect(exceeded).toMatchObject({ userId: "ada", kind: "budgetExceeded", key: "day 1970-01-01" });
   // A notification that cannot be sent is not told by another one.

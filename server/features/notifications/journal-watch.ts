@@ -129,6 +129,8 @@ export class JournalWatch {
         return this.#holdEnded(tenantId, entry);
       case "member.removed":
         return this.#approverRemoved(tenantId, idOf("members/"), entry);
+      case "budget.reached":
+        return this.#budgetReached(tenantId, subject, (data as JournalData["budget.reached"]).period, time);
       case "budget.exceeded":
         return this.#budgetExceeded(tenantId, subject, (data as JournalData["budget.exceeded"]).period, time);
       case "session.files_lost":
@@ -321,6 +323,16 @@ export class JournalWatch {
   }
 
   /** Notifies the member whose limit is exceeded; for a limit of the tenant, its owners. */
+  /** Notifies the owners, who can raise the limit. The member has got the error. */
+  async #budgetReached(tenantId: string, subject: string, period: "day" | "month", time: number): Promise<Statement[]> {
+    const { members } = this.#options;
+    const userId = /^members\/(.+)$/.exec(subject)?.[1];
+    const who = userId === undefined ? "The tenant" : ((await members.read(tenantId, userId))?.email ?? userId);
+    const text = `${who} has reached the hard limit for this ${period}, and a turn was rejected. You can raise it under Usage.`;
+    const notice = { kind: "budgetExceeded", title: "Budget", text, subject, key: `hard ${subject} ${periodKey(period, time)}` };
+    return (await recipientsOf(members, tenantId, [], "billing:write")).flatMap((to) => notify({ ...notice, userId: to }));
+  }
+
   async #budgetExceeded(tenantId: string, subject: string, period: "day" | "month", time: number): Promise<Statement[]> {
     const { members } = this.#options;
     const userId = /^members\/(.+)$/.exec(subject)?.[1];
@@ -331,8 +343,12 @@ export class JournalWatch {
       title: "Budget",
       text: `${who} exceeded the soft limit for this ${period}.`,
       subject,
-      key: `${period} ${new Date(time).toISOString().slice(0, period === "day" ? 10 : 7)}`,
+      key: periodKey(period, time),
     };
     return recipients.flatMap((to) => notify({ ...notice, userId: to }));
   }
+}
+
+function periodKey(period: "day" | "month", time: number): string {
+  return `${period} ${new Date(time).toISOString().slice(0, period === "day" ? 10 : 7)}`;
 }

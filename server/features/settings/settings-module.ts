@@ -38,11 +38,12 @@ interface Needs {
 
 /** The store is Concordance at `CONCORDANCE_URL`, the database of the cluster, or the embedded Concordance. */
 export function settingsModule(context: ModuleContext, { parts, recorder, repositories, clusterStore }: Needs) {
-  const { config, logger, now } = context;
+  const { config, logger, modules, now } = context;
   const { records, catalogues, approvers, broadcaster } = parts;
   const store = new ConfigStore({ ...context, clusterStore, recorder });
   const configuration = new ConfigurationService({ store, sessions: records, logger });
   broadcaster.onRestriction((restriction) => configuration.restrict(restriction));
+  const projects = new ProjectsOperations({ store, catalogues, approvers, repositories, modules, now });
   return {
     configStore: store,
     configuration,
@@ -56,8 +57,9 @@ export function settingsModule(context: ModuleContext, { parts, recorder, reposi
       me: new MeOperations({ store, now }),
       tenantSettings: new TenantSettingsOperations(store),
       sessionValues: new SessionValuesOperations(store),
-      projects: new ProjectsOperations({ store, catalogues, approvers, repositories, now }),
+      projects,
     },
+    dependents: (tenantId) => projects.dependents(tenantId),
     onMemberErasure: (tenantId, userId) => eraseUser(store, tenantId, userId).then(() => []),
     purge: { name: "configuration", run: (tenantId) => store.purge(tenantId) },
   } satisfies Module & Settings;

@@ -261,7 +261,11 @@ function inBackground(send: SendEmail, onProblem: AuthOptions["onProblem"]): (em
   };
 }
 
-const UNINVITED = { error: "UNINVITED", code: "UNINVITED", message: "You need a valid invitation to create an account." };
+const UNINVITED = {
+  error: "UNINVITED",
+  code: "UNINVITED",
+  message: "You need a valid invitation for this address. Use the invited address, or ask for a new invitation.",
+};
 const INVALID_TOKEN = { code: "INVALID_TOKEN", message: "The link was used or has expired. Ask for a new one." };
 const LOCKED = {
   code: "ACCOUNT_LOCKED",

@@ -3,6 +3,7 @@ import { APIError, createAuthEndpoint, getSessionFromCtx } from "better-auth/api
 import { type JwtOptions, signJWT } from "better-auth/plugins";
 import { CUSTOM_ROUTES } from "../../../generated/gateway/custom-routes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import type { OpenedInvitation } from "../../../generated/gateway/types.ts";
 import type { SocialService } from "../../core/config/social-sign-in.ts";
 import { freeAddress } from "./address-claims.ts";
 import type { IdentityDatabase } from "./database.ts";
@@ -127,7 +128,11 @@ export function endpoints({ gateway, services, socialAccounts, database, refresh
         const email = await askGateway(() => gateway.ask("invited-address", { invitation: context.body.token }));
         const holder = email === null ? undefined : (await context.context.internalAdapter.findUserByEmail(email))?.user;
         await noteDisclaimed(context, context.body.isNotMine ? holder?.id : undefined);
-        return context.json({ success: true, ...(holder === undefined ? {} : { account: holder.email }) });
+        return context.json({
+          success: true,
+          ...(email !== null && { email }),
+          ...(holder && { account: holder.email }),
+        } satisfies OpenedInvitation);
       }),
       accept: createAuthEndpoint("/accept", withBody(ROUTES.accept), async (context) => {
         const { user, session } = await signedIn(context);

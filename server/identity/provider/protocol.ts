@@ -1,5 +1,5 @@
 import { PATHS } from "../../../generated/gateway/paths.ts";
-import type { SignInMethod } from "../../../generated/gateway/types.ts";
+import type { AcceptedInvitation, SignInMethod } from "../../../generated/gateway/types.ts";
 import type { BuiltinIdentityConfig } from "../../core/config/identity.ts";
 import type { CounterIncrement, WindowCount } from "../../core/util/gateways.ts";
 
@@ -92,7 +92,7 @@ export interface IdentityQuestions extends DirectoryQuestions, ClaimQuestions {
   /** Adds a person to the tenant of an invitation. The answer is null if the invitation is not valid. */
   readonly accept: {
     readonly question: Pick<SignedInPerson, "userId" | "email" | "isVerified"> & { readonly invitation: string };
-    readonly answer: TenantOfPerson | null;
+    readonly answer: AcceptedInvitation | null;
   };
   /** The role of a person in a tenant; null if there is none. With `storesAddress`, the member gets the person's address. */
   readonly membership: {

@@ -193,7 +193,9 @@ test("each endpoint for signing in accepts its example, and answers as the spec 
   const gateway = await IdentityGateway.start(services.env);
   const [owner, kim] = [await gateway.owner(), new Person(gateway.url)];
   // `reference.e2e.test.ts` sends the examples of hooks and answer links.
-  const unsent = new Map(GATEWAY.customOperations?.filter(({ path }) => !/^\/(?:hooks|answer)\//.test(path)).map((one) => [one.name, one]));
+  // The tests of the pages call the endpoints of the library.
+  const own = GATEWAY.customOperations?.filter(({ path, resource }) => !/^\/(?:hooks|answer)\//.test(path) && resource !== "AccountPages");
+  const unsent = new Map(own?.map((one) => [one.name, one]));
   /** @param secrets replace those of the example */
   const send = async (name: string, secrets = {}) => {
     const { path, body, takesForm, responses } = unsent.get(name) ?? expect.fail(name);

@@ -5,6 +5,7 @@ import fastifyHelmet from "@fastify/helmet";
 import Fastify, { type FastifyError, type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { ROUTES, type RouteRow } from "../../../generated/gateway/routes.ts";
+import type { SignInMethods } from "../../../generated/gateway/types.ts";
 import { isSocketIoPath } from "../../../packages/rooms/src/socket-io/path.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
@@ -17,7 +18,6 @@ import { applyTus } from "../../files/uploads/tus-protocol.ts";
 import type { IdentityAddress } from "../../identity/builtin/builtin-identity.ts";
 import type { Authenticated, OpenAccess } from "../../identity/people/access/open-access.ts";
 import { ROOM_TOKEN } from "../../identity/people/auth/authenticator.ts";
-import type { SignIn } from "../../identity/people/auth/sign-in.ts";
 import type { Scim } from "../../identity/people/directory/directory-parts.ts";
 import { SSE_TYPE } from "../../sessions/api/event-streams.ts";
 import { type AcpRequests, addAcp } from "../acp/transport/http-routes.ts";
@@ -62,7 +62,7 @@ export interface HttpServerOptions extends Pick<ModuleContext, "gateways" | "met
   devices: DeviceGate;
   proxies: ReverseProxies;
   /** Returns how people get a token; null if the gateway requires none. */
-  signIn: () => Promise<SignIn | null>;
+  signIn: () => Promise<SignInMethods | null>;
   /** The gateway's own identity provider; null if people sign in elsewhere. */
   identity: { address(): IdentityAddress } | null;
   /** Null if the gateway requires no token. */

@@ -1,40 +1,22 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import type { AuthCalls } from "../../../../generated/gateway/custom-routes.ts";
+import type { SocialService } from "../../../../generated/gateway/types.ts";
 import { chooseTenant, chosenTenant } from "../page/tenant.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
 import { Row, Section } from "../ui/row.tsx";
-import { AuthError, auth, currentSignIn, type User } from "./auth-client.ts";
-import type { Application } from "./consent-page.tsx";
+import { AuthError, auth } from "./auth-client.ts";
 import { NewPassword } from "./join-page.tsx";
-import { openPage, type TenantOfPerson, tenants } from "./navigation.ts";
+import { openPage, tenants } from "./navigation.ts";
 import { addPasskey } from "./passkeys.ts";
 import { SignInForm } from "./sign-in-page.tsx";
-import { SINGLE_SIGN_ON_HINT, SingleSignOn, type SsoProvider, ssoProblem } from "./single-sign-on.tsx";
-import { leaveFor, SERVICE_NAMES, type Service, socialProblem, useServices } from "./social-sign-in.tsx";
+import { SINGLE_SIGN_ON_HINT, SingleSignOn, ssoProblem } from "./single-sign-on.tsx";
+import { leaveFor, SERVICE_NAMES, socialProblem, useServices } from "./social-sign-in.tsx";
 import { TwoFactor } from "./two-factor.tsx";
 
-interface Account {
-  readonly user: User;
-  readonly sessions: readonly Session[];
-  readonly applications: readonly (Application & Pick<Session, "id" | "updatedAt"> & { readonly tenantId: string })[];
-  readonly passkeys: readonly { readonly id: string; readonly name?: string; readonly createdAt: string }[];
-  readonly tenants: readonly TenantOfPerson[];
-  readonly ssoProviders: readonly SsoProvider[];
-  /** Whether the person has signed in with single sign-on. Such a session cannot change passkeys, codes or the password. */
-  readonly isSso: boolean;
-  readonly services: readonly Service[];
-  readonly hasPassword: boolean;
-}
-
-interface Session {
-  readonly id: string;
-  readonly updatedAt: string;
-  readonly address: string;
-  readonly userAgent: string;
-  readonly isCurrent: boolean;
-}
+type Account = NonNullable<Awaited<ReturnType<typeof loaded>>>;
 
 /** Ways to sign in, and the devices that are signed in. */
 export function AccountPage(): JSX.Element {
@@ -45,9 +27,9 @@ export function AccountPage(): JSX.Element {
   const { run, isBusy, problem } = useAction();
   const load = async () => setAccount(await loaded());
   useEffect(() => run(load), []);
-  const change = (path: string, body: object) =>
+  const change = <Path extends keyof AuthCalls>(path: Path, ...request: AuthCalls[Path]["request"]) =>
     run(async () => {
-      await auth(path, body);
+      await auth(path, ...request);
       await load();
     });
   const withRecentSignIn = async (action: () => Promise<unknown>) => {
@@ -59,8 +41,8 @@ export function AccountPage(): JSX.Element {
     }
   };
   const add = () => withRecentSignIn(() => addPasskey(deviceName(navigator.userAgent)).then(load));
-  const link = (service: Service) => withRecentSignIn(() => leaveFor(service, "services/link", location.href));
-  const unlink = (provider: Service) => withRecentSignIn(() => auth("services/unlink", { provider }).then(load));
+  const link = (service: SocialService) => withRecentSignIn(() => leaveFor(service, "services/link", location.href));
+  const unlink = (provider: SocialService) => withRecentSignIn(() => auth("services/unlink", { provider }).then(load));
   const signOut = () =>
     run(async () => {
       await auth("sign-out", {});
@@ -225,7 +207,7 @@ function ChangePassword({ onChange }: { onChange: () => Promise<void> }): JSX.El
   const [isOpen, setOpen] = useState(false);
   const [isDone, setDone] = useState(false);
   const submit = async ({ current = "", password = "" }: Readonly<Record<string, string>>) => {
-    await auth("change-password", { currentPassword: current, newPassword: password, revokeOtherSessions: true });
+    await auth("change-password", { currentPassword: current, newPassword: password });
     setOpen(false);
     setDone(true);
     await onChange();
@@ -253,22 +235,23 @@ function ChangePassword({ onChange }: { onChange: () => Promise<void> }): JSX.El
 }
 
 /** Reads everything that the page shows. Without a session, the person signs in first. */
-async function loaded(): Promise<Account | null> {
-  const signIn = await currentSignIn();
+async function loaded() {
+  const signIn = await auth("get-session");
   if (signIn === null) {
     openPage("sign-in#account");
     return null;
   }
   const [{ sessions }, passkeys, ofPerson, { providers: ssoProviders }, ways, allowed] = await Promise.all([
-    auth<Pick<Account, "sessions">>("sessions"),
-    auth<Account["passkeys"]>("passkey/list-user-passkeys"),
+    auth("sessions"),
+    auth("passkey/list-user-passkeys"),
     tenants(),
-    auth<{ readonly providers: readonly SsoProvider[] }>("providers/linked"),
-    auth<Pick<Account, "services" | "hasPassword">>("services/linked"),
-    auth<Pick<Account, "applications">>("applications"),
+    auth("providers/linked"),
+    auth("services/linked"),
+    auth("applications"),
   ]);
   return {
     user: signIn.user,
+    // Such a session cannot change passkeys, codes or the password.
     isSso: Boolean(signIn.session.provider),
     sessions,
     passkeys,

@@ -26,6 +26,8 @@ if (element === null) throw new Error("The page has no place for its content.");
 const name = location.pathname.slice(ROOT.pathname.length).replace(/\/$/, "");
 const Page = PAGES[name] ?? SignInPage;
 guardInputMethods();
+// A pasted link can differ from the open page only in its token, and then the browser loads nothing.
+addEventListener("hashchange", () => location.reload());
 render(
   <main class={name === "account" ? "account-page" : "account-card"}>
     <Page />

@@ -12,7 +12,7 @@ test.each([
   [200, "", "The gateway has not confirmed this."],
 ])("a change of an account fails after the response %i %j", async (status, body, message) => {
   vi.stubGlobal("fetch", async () => new Response(body, { status }));
-  await expect(auth("reset-password", {})).rejects.toThrow(message);
+  await expect(auth("sign-out", {})).rejects.toThrow(message);
 });
 
 test("the response null means that nobody is signed in", async () => {

@@ -1,3 +1,5 @@
+import type { AuthCalls } from "../../../../generated/gateway/custom-routes.ts";
+import type { AccountUser, ProblemDetails, SignInError } from "../../../../generated/gateway/types.ts";
 import { ROOT } from "../page/root.ts";
 
 /** The gateway rejected a request. The message is for the person. */
@@ -15,9 +17,15 @@ export class AuthError extends Error {
 const TRIES = 60;
 
 /** Sends a request to an endpoint below `/auth/`. With a body, it is a POST request. @throws AuthError */
-export async function auth<Answer>(path: string, body?: object): Promise<Answer> {
+export async function auth<Path extends keyof AuthCalls>(
+  path: Path,
+  ...request: AuthCalls[Path]["request"]
+): Promise<AuthCalls[Path]["response"]> {
+  const [body, query]: [object?, Record<string, string>?] = request as [];
+  const url = new URL(`auth/${path}`, ROOT);
+  url.search = String(new URLSearchParams(query));
   const send = () =>
-    fetch(new URL(`auth/${path}`, ROOT), {
+    fetch(url, {
       ...(body === undefined ? {} : { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) }),
     }).catch(() => {
       throw new AuthError("OFFLINE", "The gateway does not respond. Check your connection, and try again.");
@@ -33,33 +41,14 @@ export async function auth<Answer>(path: string, body?: object): Promise<Answer>
     // Every success of the gateway is JSON. The sign-in page of a proxy also has the status 200.
     if (response.ok) throw new AuthError("UNEXPECTED_RESPONSE", "The gateway has not confirmed this. Reload the page, and try again.");
     return {};
-  })) as Partial<Record<"code" | "message" | "detail" | "error_description", string>>;
-  if (response.ok) return answer as Answer;
+  })) as SignInError & Partial<Pick<ProblemDetails, "detail">>;
+  if (response.ok) return answer as AuthCalls[Path]["response"];
   // The message refers to a link, and that of the sign-up may have expired.
-  if (answer.code === "EMAIL_NOT_VERIFIED") await auth("send-verification-email", { email: (await signedInUser())?.email });
+  if (answer.code === "EMAIL_NOT_VERIFIED") await auth("send-verification-email", { email: (await signedInUser())?.email ?? "" });
   throw new AuthError(answer.code ?? "", answer.message ?? answer.detail ?? answer.error_description ?? "That did not work. Try again.");
 }
 
-export interface User {
-  readonly id: string;
-  readonly name: string;
-  readonly email: string;
-  readonly emailVerified?: boolean;
-  readonly twoFactorEnabled?: boolean;
-}
-
-interface SignIn {
-  readonly user: User;
-  /** `provider` is set after single sign-on. */
-  readonly session: { readonly provider?: string | null };
-}
-
-/** Returns the session that the browser has, and its person; null if there is none. */
-export function currentSignIn(): Promise<SignIn | null> {
-  return auth<SignIn | null>("get-session");
-}
-
 /** Returns the person whose session the browser has; null if there is none. */
-export async function signedInUser(): Promise<User | null> {
-  return (await currentSignIn())?.user ?? null;
+export async function signedInUser(): Promise<AccountUser | null> {
+  return (await auth("get-session"))?.user ?? null;
 }

@@ -1,33 +1,20 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import type { AccountTenant, Consent, ConsentQuestion } from "../../../../generated/gateway/types.ts";
 import { chosenTenant } from "../page/tenant.ts";
 import { Button } from "../ui/button.tsx";
 import { Checkbox, Form, Problem, useAction } from "../ui/form.tsx";
 import { SelectField } from "../ui/select-field.tsx";
 import { AuthError, auth, signedInUser } from "./auth-client.ts";
-import { needsSso, type TenantOfPerson, tenants } from "./navigation.ts";
+import { needsSso, tenants } from "./navigation.ts";
 import { SignInForm } from "./sign-in-page.tsx";
 
-/** An application with the scopes that it asks for, or has. */
-export interface Application {
-  readonly name: string;
-  /** Host of its metadata document; null if it has registered itself. */
-  readonly publisher: string | null;
-  /** Host or scheme of its redirect URI. */
-  readonly destination: string;
-  readonly scopes: readonly string[];
-}
-
-interface Question extends Application {
-  readonly denialUrl: string;
+interface Question extends ConsentQuestion {
   readonly email: string;
-  readonly tenants: readonly TenantOfPerson[];
+  readonly tenants: readonly AccountTenant[];
 }
 
-interface Choice {
-  readonly tenantId: string;
-  readonly scopes: readonly string[];
-}
+type Choice = Omit<Consent, "query">;
 
 const SCOPE_TEXTS: Readonly<Record<string, string>> = {
   "session:read": "Read sessions and their files, also your private ones",
@@ -52,7 +39,7 @@ export function ConsentPage(): JSX.Element {
     setSignInReason(null);
     const user = await signedInUser();
     if (user === null) return setSignInReason(SIGN_IN_FIRST);
-    const [request, all] = await Promise.all([auth<Omit<Question, "email" | "tenants">>("applications/request", { query }), tenants()]);
+    const [request, all] = await Promise.all([auth("applications/request", { query }), tenants()]);
     if (all.length > 0) setQuestion({ ...request, email: user.email, tenants: all });
     else setSignInReason((await needsSso()) ? "Your company requires single sign-on." : `${user.email} is not a member of any tenant.`);
   };
@@ -65,7 +52,7 @@ export function ConsentPage(): JSX.Element {
   const allow = async (chosen: Choice) => {
     setChoice(chosen);
     try {
-      leave((await auth<{ url: string }>("applications/allow", { query, ...chosen })).url, "Allowed");
+      leave((await auth("applications/allow", { query, ...chosen })).url, "Allowed");
     } catch (error) {
       if (!(error instanceof AuthError) || !NEEDS_SIGN_IN.includes(error.code)) throw error;
       setSignInReason(error.message);

@@ -14,7 +14,7 @@ export function DevicePage(): JSX.Element {
   const { run, isBusy, problem } = useAction();
   const ask = async (userCode: string) => {
     if ((await signedInUser()) === null) return setStep("sign-in");
-    await auth(`device?user_code=${encodeURIComponent(userCode)}`);
+    await auth("device", undefined, { user_code: userCode });
     setStep("question");
   };
   const submit = async ({ code: given = "" }: Readonly<Record<string, string>>) => {

@@ -39,7 +39,7 @@ export function ResetPasswordPage(): JSX.Element {
 export function VerifyEmailPage(): JSX.Element {
   const [isDone, setDone] = useState(false);
   const verify = async () => {
-    await auth(`verify-email?token=${encodeURIComponent(fragment)}`);
+    await auth("verify-email", undefined, { token: fragment });
     setDone(true);
   };
   return (

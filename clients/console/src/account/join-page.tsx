@@ -4,8 +4,9 @@ import { ROOT, SIGN_IN } from "../page/root.ts";
 import { chooseTenant } from "../page/tenant.ts";
 import { Button } from "../ui/button.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
+import { keptRoleText } from "../ui/role-name.ts";
 import { auth } from "./auth-client.ts";
-import { fragment, openPage, type TenantOfPerson } from "./navigation.ts";
+import { fragment, openPage } from "./navigation.ts";
 import { SignInForm } from "./sign-in-page.tsx";
 import { SingleSignOn } from "./single-sign-on.tsx";
 import { SocialSignIn } from "./social-sign-in.tsx";
@@ -22,12 +23,16 @@ export function JoinPage(): JSX.Element {
   const [isNew, setNew] = useState(true);
   // The invited address, if it has an account.
   const [account, setAccount] = useState<string>();
+  const [invited, setInvited] = useState<string>();
+  // Reason why the person does not get the invited role.
+  const [kept, setKept] = useState<string>();
   const { run, isBusy, problem } = useAction();
   useEffect(() => {
     run(async () => {
       if (fragment === FROM_SSO) return accept();
       if (isOpen) return setValid(true);
-      const opened = await auth<{ account?: string }>("invitation", { token: fragment });
+      const opened = await auth("invitation", { token: fragment });
+      setInvited(opened.email);
       setAccount(opened.account);
       setNew(opened.account === undefined);
       setValid(true);
@@ -36,9 +41,10 @@ export function JoinPage(): JSX.Element {
   const accept = async () => {
     // Without an invitation, the sign-in page explains what to do next.
     if (isOpen) return openPage("sign-in");
-    const { tenantId } = await auth<TenantOfPerson>("accept", {});
-    chooseTenant(tenantId);
-    openPage("");
+    const joined = await auth("accept", {});
+    chooseTenant(joined.tenantId);
+    if (joined.invitedRole === undefined) openPage("");
+    else setKept(keptRoleText(joined));
   };
   const toggle = async () => {
     if (account !== undefined) await auth("invitation", { token: fragment, isNotMine: !isNew });
@@ -50,6 +56,15 @@ export function JoinPage(): JSX.Element {
     await auth("sign-up/email", { name, email, password });
     await accept();
   };
+  if (kept !== undefined) {
+    return (
+      <>
+        <h1>You are a member already</h1>
+        <p role="status">{kept}</p>
+        <a href="./">Open the console</a>
+      </>
+    );
+  }
   return (
     <>
       <h1>Join Diminuendo</h1>
@@ -67,7 +82,7 @@ export function JoinPage(): JSX.Element {
       {isValid && isNew && (
         <Form action="Create account" onSubmit={create}>
           <Field label="Name" name="name" autoComplete="name" autoFocus />
-          <Field label="Email address" name="email" type="email" autoComplete="username" defaultValue={account} />
+          <Field label="Email address" name="email" type="email" autoComplete="username" defaultValue={invited} />
           <NewPassword />
         </Form>
       )}

@@ -1,14 +1,8 @@
+import type { AccountTenant } from "../../../../generated/gateway/types.ts";
 import { percentDecoded } from "../../../../packages/text-files/percent-decoding.ts";
 import { ROOT } from "../page/root.ts";
 import { chooseTenant, chosenTenant } from "../page/tenant.ts";
 import { auth } from "./auth-client.ts";
-
-export interface TenantOfPerson {
-  readonly tenantId: string;
-  readonly role: string;
-  /** Whether the sign-in is older than the tenant allows. */
-  readonly needsSignIn?: true;
-}
 
 /** Part of the address after `#`: a token, or the path to return to. Browsers do not send it to servers. */
 export const fragment = percentDecoded(location.hash.slice(1));
@@ -22,12 +16,12 @@ export function openPage(path: string): void {
 
 /** Whether the person has a tenant that only single sign-on opens, and has signed in otherwise. */
 export async function needsSso(): Promise<boolean> {
-  return (await auth<{ needsSso?: boolean }>("tenants", {})).needsSso === true;
+  return (await auth("tenants", {})).needsSso === true;
 }
 
 /** Returns the tenants of the person, and makes sure that one of them is chosen. */
-export async function tenants(): Promise<readonly TenantOfPerson[]> {
-  const { tenants } = await auth<{ tenants: readonly TenantOfPerson[] }>("tenants", {});
+export async function tenants(): Promise<readonly AccountTenant[]> {
+  const { tenants } = await auth("tenants", {});
   const [first] = tenants;
   if (first !== undefined && !tenants.some(({ tenantId }) => tenantId === chosenTenant())) chooseTenant(first.tenantId);
   return tenants;

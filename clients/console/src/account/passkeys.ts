@@ -8,14 +8,14 @@ import { AuthError, auth } from "./auth-client.ts";
 
 /** Signs in with a passkey of this device. @throws AuthError */
 export async function signInWithPasskey(): Promise<void> {
-  const optionsJSON = await auth<PublicKeyCredentialRequestOptionsJSON>("passkey/generate-authenticate-options");
+  const optionsJSON = (await auth("passkey/generate-authenticate-options")) as object as PublicKeyCredentialRequestOptionsJSON;
   const response = await startAuthentication({ optionsJSON }).catch(cancelled);
   await auth("passkey/verify-authentication", { response });
 }
 
 /** Adds a passkey of this device to the account. @throws AuthError */
 export async function addPasskey(name: string): Promise<void> {
-  const optionsJSON = await auth<PublicKeyCredentialCreationOptionsJSON>("passkey/generate-register-options");
+  const optionsJSON = (await auth("passkey/generate-register-options")) as object as PublicKeyCredentialCreationOptionsJSON;
   const response = await startRegistration({ optionsJSON }).catch(cancelled);
   await auth("passkey/verify-registration", { response, name });
 }

@@ -1,14 +1,20 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import type { PasswordSignIn } from "../../../../generated/gateway/types.ts";
 import { SIGN_IN } from "../page/root.ts";
 import { chosenTenant } from "../page/tenant.ts";
 import { Button } from "../ui/button.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
-import { auth, signedInUser } from "./auth-client.ts";
+import { AuthError, auth, signedInUser } from "./auth-client.ts";
 import { fragment, needsSso, openPage, tenants } from "./navigation.ts";
 import { signInWithPasskey } from "./passkeys.ts";
 import { SingleSignOn, ssoProblem } from "./single-sign-on.tsx";
 import { SocialSignIn, socialProblem } from "./social-sign-in.tsx";
+
+/** Errors after a used code, five wrong codes or `CODE_WAIT_MS`. The gateway counts an account's wrong codes across sign-ins. */
+const ENDED = ["INVALID_TWO_FACTOR_COOKIE", "TOO_MANY_ATTEMPTS_REQUEST_NEW_CODE"];
+/** Time for which a password stays valid without its code. */
+const CODE_WAIT_MS = 600_000;
 
 /** Signs in, and returns to the page that the person came from. */
 export function SignInPage(): JSX.Element {
@@ -39,14 +45,14 @@ export function SignInPage(): JSX.Element {
     return (
       <>
         <h1>Sign in</h1>
-        <CodeForm onSignedIn={async () => openPage(fragment)} />
+        <CodeForm onSignedIn={async () => openPage(fragment)} onEnded={signInEnded} />
         <a href="sign-in">Start again</a>
       </>
     );
   }
   if (unconfirmed !== null) return <Unconfirmed email={unconfirmed} onContinue={enter} />;
   if (state === "checking") return <p class="unseen">Sign in</p>;
-  if (state === "no tenant") return <p>You are signed in, but not a member of any tenant. Ask a colleague for an invitation.</p>;
+  if (state === "no tenant") return <WithoutTenant />;
   return (
     <>
       <h1>Sign in</h1>
@@ -60,12 +66,23 @@ export function SignInPage(): JSX.Element {
       {state === "too old" && <p role="status">Your sign-in is older than this tenant allows. Sign in again.</p>}
       <SignInForm action="Sign in" onSignedIn={signedIn} />
       {state === "too old" && <a href="account">Your account</a>}
-      {SIGN_IN?.canSendMail ? (
+      {SIGN_IN?.canSendEmail ? (
         <a href="reset-password">Forgot your password?</a>
       ) : (
         <p class="soft">If you cannot sign in, ask the gateway's operator for a recovery link.</p>
       )}
       {SIGN_IN?.isOpen && <a href="join">Create account</a>}
+    </>
+  );
+}
+
+function WithoutTenant(): JSX.Element {
+  return (
+    <>
+      <h1>No access</h1>
+      <p>You are signed in, but not a member of any tenant. Ask a colleague for an invitation.</p>
+      <Form action="Sign out" onSubmit={() => auth("sign-out", {}).then(() => location.reload())} />
+      <a href="account">Your account</a>
     </>
   );
 }
@@ -84,6 +101,7 @@ function Unconfirmed({ email, onContinue }: { readonly email: string; readonly o
       <Button variant="quiet" disabled={isBusy} onClick={() => run(() => auth("send-verification-email", { email }))}>
         Send the link again
       </Button>
+      <a href="account">Your account</a>
     </>
   );
 }
@@ -99,12 +117,21 @@ interface SignInFormProps {
 
 /** Asks for a password or a passkey, and for a code if the account requires one. */
 export function SignInForm({ action, email: known, onSignedIn, returnTo }: SignInFormProps): JSX.Element {
-  const [needsCode, setNeedsCode] = useState(false);
+  // Set while the sign-in waits for a code.
+  const [pending, setPending] = useState<{ readonly request: PasswordSignIn; readonly until: number } | null>(null);
   const { run, isBusy, problem } = useAction();
-  if (needsCode) return <CodeForm onSignedIn={onSignedIn} />;
+  if (pending !== null) {
+    const repeatPassword = async () => {
+      if (Date.now() < pending.until) return auth("sign-in/email", pending.request);
+      setPending(null);
+      run(signInEnded);
+      return signInEnded();
+    };
+    return <CodeForm onSignedIn={onSignedIn} onEnded={repeatPassword} />;
+  }
   const submit = async ({ email = "", password = "" }: Readonly<Record<string, string>>) => {
-    const { twoFactorRedirect } = await auth<{ twoFactorRedirect?: boolean }>("sign-in/email", { email, password });
-    if (twoFactorRedirect) setNeedsCode(true);
+    const { twoFactorRedirect } = await auth("sign-in/email", { email, password });
+    if (twoFactorRedirect) setPending({ request: { email, password }, until: Date.now() + CODE_WAIT_MS });
     else await onSignedIn();
   };
   const usePasskey = async () => {
@@ -135,11 +162,24 @@ export function SignInForm({ action, email: known, onSignedIn, returnTo }: SignI
   );
 }
 
+function signInEnded(): Promise<never> {
+  return Promise.reject(new Error("This sign-in has ended. Start again."));
+}
+
+interface CodeFormProps extends Pick<SignInFormProps, "onSignedIn"> {
+  /** Repeats the first factor if the gateway has ended the sign-in, or rejects. */
+  readonly onEnded: () => Promise<unknown>;
+}
+
 /** Asks for the second factor. */
-function CodeForm({ onSignedIn }: Pick<SignInFormProps, "onSignedIn">): JSX.Element {
+function CodeForm({ onSignedIn, onEnded }: CodeFormProps): JSX.Element {
   const [hasApp, setHasApp] = useState(true);
   const submit = async ({ code = "" }: Readonly<Record<string, string>>) => {
-    await auth(hasApp ? "two-factor/verify-totp" : "two-factor/verify-backup-code", { code: code.trim() });
+    const verify = () => auth(hasApp ? "two-factor/verify-totp" : "two-factor/verify-backup-code", { code: code.trim() });
+    await verify().catch((error: unknown) => {
+      if (!(error instanceof AuthError && ENDED.includes(error.code))) throw error;
+      return onEnded().then(verify);
+    });
     await onSignedIn();
   };
   return (

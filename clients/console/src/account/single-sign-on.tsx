@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import type { AccountProviders } from "../../../../generated/gateway/types.ts";
 import { ROOT } from "../page/root.ts";
 import { Button } from "../ui/button.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
@@ -11,19 +12,6 @@ export const SINGLE_SIGN_ON_HINT = "You can also use single sign-on. It opens on
 /** Error of a sign-in whose provider reports no address. */
 export const NO_ADDRESS = "Your provider reports no email address for you. Add one there, or ask your administrator.";
 
-/** A single sign-on provider. */
-export interface SsoProvider {
-  readonly id: string;
-  readonly tenantId: string;
-  readonly company: string;
-}
-
-/** Companies that the page can name, and whether there are others. */
-interface SsoProviderList {
-  readonly providers: readonly SsoProvider[];
-  readonly hasOthers: boolean;
-}
-
 interface SingleSignOnProps {
   /** Address of the page to return to; by default this one. */
   readonly returnTo?: string;
@@ -33,19 +21,19 @@ interface SingleSignOnProps {
 
 /** Offers single sign-on. */
 export function SingleSignOn({ returnTo = location.href, isInAccount = false }: SingleSignOnProps): JSX.Element | null {
-  const [{ providers, hasOthers }, setCompanies] = useState<SsoProviderList>({ providers: [], hasOthers: false });
+  const [{ providers, hasOthers }, setCompanies] = useState<AccountProviders>({ providers: [], hasOthers: false });
   const [asksAddress, setAsksAddress] = useState(false);
   const { run, isBusy, problem } = useAction();
   useEffect(() => {
     // Without them, people can still sign in here.
-    auth<SsoProviderList>("providers").then(setCompanies, () => undefined);
+    auth("providers").then(setCompanies, () => undefined);
   }, []);
   const leave = async (choice: { readonly providerId: string } | { readonly email: string }) => {
     const back = new URL(returnTo);
     // Those of an attempt before.
     for (const name of ["error", "error_description"]) back.searchParams.delete(name);
     const request = { ...choice, callbackURL: back.href, errorCallbackURL: new URL(isInAccount ? "account" : "sign-in", ROOT).href };
-    const { url } = await auth<{ url: string }>("sign-in/sso", request).catch((error: unknown) => {
+    const { url } = await auth("sign-in/sso", request).catch((error: unknown) => {
       if (error instanceof AuthError && "email" in choice && error.code.startsWith("NO_PROVIDER"))
         throw new Error("Single sign-on is not set up for this email domain. Check the address, or sign in with a password or passkey.");
       throw error;

@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import type { SocialService, SocialServices } from "../../../../generated/gateway/types.ts";
 import { ROOT } from "../page/root.ts";
 import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
@@ -9,25 +10,23 @@ import { NO_ADDRESS } from "./single-sign-on.tsx";
 /** Names of the services with which people can sign in. */
 export const SERVICE_NAMES = { github: "GitHub", google: "Google", microsoft: "Microsoft" };
 
-export type Service = keyof typeof SERVICE_NAMES;
-
 /** Returns the services that the gateway offers. */
-export function useServices(): readonly Service[] {
-  const [{ services }, setOffer] = useState<{ readonly services: readonly Service[] }>({ services: [] });
+export function useServices(): readonly SocialService[] {
+  const [{ services }, setOffer] = useState<SocialServices>({ services: [] });
   useEffect(() => {
     // Without them, people can still sign in here.
-    auth<{ services: Service[] }>("services").then(setOffer, () => undefined);
+    auth("services").then(setOffer, () => undefined);
   }, []);
   return services;
 }
 
 /** Opens the page of a service, to sign in or to link it to the account. */
-export async function leaveFor(provider: Service, path: "sign-in/social" | "services/link", returnTo: string): Promise<void> {
+export async function leaveFor(provider: SocialService, path: "sign-in/social" | "services/link", returnTo: string): Promise<void> {
   const back = new URL(returnTo);
   // Those of an attempt before.
   for (const name of ["error", "error_description", "service"]) back.searchParams.delete(name);
   const errorCallbackURL = (path === "services/link" ? back : new URL("sign-in", ROOT)).href;
-  location.assign((await auth<{ url: string }>(path, { provider, callbackURL: back.href, errorCallbackURL })).url);
+  location.assign((await auth(path, { provider, callbackURL: back.href, errorCallbackURL })).url);
 }
 
 /** Offers to sign in with GitHub, Google and Microsoft. @param returnTo address of the page to return to, by default this one */

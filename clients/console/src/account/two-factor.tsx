@@ -1,27 +1,23 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
+import type { TwoFactorEnrolment } from "../../../../generated/gateway/types.ts";
 import { Button } from "../ui/button.tsx";
 import { Field, Form } from "../ui/form.tsx";
 import { QrCode } from "../ui/qr-code.tsx";
 import { Section } from "../ui/row.tsx";
 import { auth } from "./auth-client.ts";
 
-interface Enrolment {
-  readonly totpURI: string;
-  readonly backupCodes: readonly string[];
-}
-
 /** Turns codes from an authenticator app on and off. */
 export function TwoFactor({ isOn, onChange }: { isOn: boolean; onChange: () => Promise<void> }): JSX.Element {
   const [isOpen, setOpen] = useState(false);
-  const [enrolment, setEnrolment] = useState<Enrolment | null>(null);
+  const [enrolment, setEnrolment] = useState<TwoFactorEnrolment | null>(null);
   const begin = async ({ password = "" }: Readonly<Record<string, string>>) => {
     if (isOn) {
       await auth("two-factor/disable", { password });
       setOpen(false);
       await onChange();
     } else {
-      setEnrolment(await auth<Enrolment>("two-factor/enable", { password }));
+      setEnrolment(await auth("two-factor/enable", { password }));
     }
   };
   const confirm = async ({ code = "" }: Readonly<Record<string, string>>) => {

@@ -1,13 +1,24 @@
-import type { Credential } from "#sdk";
+import type { Credential, Repository } from "#sdk";
 import { clockTime } from "../page/format.ts";
 
-/** Describes which agents and MCP servers use a credential, and when they last did. */
-export function usageOf({ usedBy, lastUsedAt }: Credential): string[] {
-  const users = usedBy.map((path) =>
-    path.replace(/^agents\//, "").replace(/^mcp-servers\/(.*)/, (_, name: string) => `the MCP server ${name}`),
-  );
+/** Names the agents, MCP servers and repositories that use a credential; empty if there are none. */
+export function userNames({ usedBy }: Credential, repositories: readonly Repository[] | null = null): string {
+  const repository = (_: string, id: string) => `the repository ${repositories?.find((one) => one.id === id)?.name ?? id}`;
+  return usedBy
+    .map((path) =>
+      path
+        .replace(/^agents\//, "")
+        .replace(/^mcp-servers\//, "the MCP server ")
+        .replace(/^repositories\/(.*)/, repository),
+    )
+    .join(", ");
+}
+
+/** Describes what uses a credential, and when it last did. */
+export function usageOf(credential: Credential, repositories: readonly Repository[] | null = null): string[] {
+  const { lastUsedAt } = credential;
   return [
-    users.length === 0 ? "for no agent" : `for ${users.join(", ")}`,
+    `for ${userNames(credential, repositories) || "nothing"}`,
     lastUsedAt === undefined ? "not used yet" : `last used ${clockTime(Date.parse(lastUsedAt))}`,
   ];
 }

@@ -10,9 +10,9 @@ import { containsWords } from "../ui/contains-words.ts";
 import { ListSection } from "../ui/list-section.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
-import { useCredentials } from "../ui/use-lists.ts";
+import { useCredentials, useRepositories } from "../ui/use-lists.ts";
 import { CredentialDialog, DeleteCredentialDialog } from "./credential-dialogs.tsx";
-import { usageOf } from "./credential-usage.ts";
+import { usageOf, userNames } from "./credential-usage.ts";
 
 /** What the person does with a credential. Without one, they store a new one. */
 type Task = { readonly name: "write"; readonly credential?: Credential } | { readonly name: "delete"; readonly credential: Credential };
@@ -28,17 +28,18 @@ export function CredentialsPage(): JSX.Element {
 
 function Credentials(): JSX.Element {
   const credentials = useCredentials();
+  const repositories = useRepositories().value;
   const { task, show, close, done } = useDialog<Task>(credentials.reload);
   const mayChange = may("credential:manage");
   return (
     <>
       <ListSection
         title="Credentials"
-        description="Keys, tokens and passwords for agents. They are stored encrypted, and nobody can read them here."
+        description="Keys, tokens and passwords for agents and repositories. They are stored encrypted, and nobody can read them here."
         list={credentials}
         empty="There are no credentials yet."
         searchLabel="Find a credential"
-        matches={({ name, usedBy }, search) => containsWords(`${name} ${usedBy.join(" ")}`, search)}
+        matches={(credential, search) => containsWords(`${credential.name} ${userNames(credential, repositories)}`, search)}
         action={
           mayChange && (
             <Button variant="primary" onClick={() => show({ name: "write" })}>
@@ -51,7 +52,12 @@ function Credentials(): JSX.Element {
           <div key={credential.name} class="setting">
             <div>
               <code>{credential.name}</code>
-              <p class="soft">{credentialFacts(credential, displayName(credential.updatedBy)).join(" · ")}</p>
+              <p class="soft">
+                {[
+                  ...usageOf(credential, repositories),
+                  `changed ${formatDate(credential.updatedAt)} by ${displayName(credential.updatedBy)}`,
+                ].join(" · ")}
+              </p>
             </div>
             {mayChange && (
               <Menu label={`Actions for ${credential.name}`} icon="more">
@@ -75,7 +81,7 @@ function Credentials(): JSX.Element {
         <DeleteCredentialDialog
           resource={rest.credentials}
           name={task.credential.name}
-          effect="Agents that need it can no longer start. Running ones keep its value until their turn ends."
+          effect={deletionEffect(userNames(task.credential, repositories))}
           onDone={done}
           onClose={close}
         />
@@ -84,6 +90,7 @@ function Credentials(): JSX.Element {
   );
 }
 
-function credentialFacts(credential: Credential, changedBy: string): string[] {
-  return [...usageOf(credential), `changed ${formatDate(credential.updatedAt)} by ${changedBy}`];
+function deletionEffect(users: string): string {
+  if (users === "") return "No agent, MCP server or repository uses it.";
+  return `These stop working without it: ${users}. Running agents keep its value until their turn ends.`;
 }

@@ -1,9 +1,10 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
+import type { SignInIssuer } from "../../../../generated/gateway/types.ts";
 import { type Grant, grantOf, issuers, leaveToSignIn } from "../gateway/sign-in/authorization.ts";
 import { enter, isInvited } from "../gateway/sign-in/enter.ts";
 import { signInRequest } from "../gateway/sign-in/token.ts";
-import { type Issuer, ROOT } from "../page/root.ts";
+import { ROOT } from "../page/root.ts";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem } from "../ui/form.tsx";
@@ -14,7 +15,7 @@ export function SignInDialog(): JSX.Element | null {
   const request = signInRequest.value;
   if (request === null) return null;
   const reason = problem ?? request.reason;
-  const leave = (issuer: Issuer) => void leaveToSignIn(issuer).catch((error: Error) => setProblem(error.message));
+  const leave = (issuer: SignInIssuer) => void leaveToSignIn(issuer).catch((error: Error) => setProblem(error.message));
   const submit = (grant: Grant) => {
     setProblem(null);
     enter(grant).catch((error: Error) => setProblem(error.message));
@@ -31,7 +32,7 @@ export function SignInDialog(): JSX.Element | null {
 
 interface SignInWaysProps {
   /** Called when the person chooses an issuer. */
-  readonly onIssuer: (issuer: Issuer) => void;
+  readonly onIssuer: (issuer: SignInIssuer) => void;
   /** Called when the person has entered a token. */
   readonly onToken: (grant: Grant) => void;
 }

@@ -16,6 +16,7 @@ import { useLoaded } from "../ui/use-loaded.ts";
 import { BudgetSection } from "./budget-section.tsx";
 import { DayChart, UsageTable } from "./day-chart.tsx";
 import { fillDays, lastDays } from "./days.ts";
+import { OwnLimits } from "./own-limits.tsx";
 
 const GROUP_TITLES = {
   user: "By person",
@@ -98,6 +99,7 @@ function Report({ isOwn, charged }: { isOwn: boolean; charged?: boolean }): JSX.
           <h2>{isOwn ? "My usage" : "Usage"}</h2>
           <Select class="input usage-period" aria-label="Period" value={period} choices={PERIODS} onChange={setPeriod} />
         </header>
+        {isOwn && <OwnLimits />}
         {byDay.value === null ? <Skeleton lines={4} /> : <DayChart days={fillDays(days, byDay.value)} isCharged={isCharged} />}
         <p class="soft">Tokens and credits include the requests that name a session or draft a commit message.</p>
       </section>

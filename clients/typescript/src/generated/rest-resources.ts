@@ -4095,7 +4095,7 @@ export class RepositoriesRest {
 
   /**
    * Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
-   * or deliver.
+   * or deliver. While projects or automations use it, the request fails with `CONFLICT`, which names them.
    *
    * Its permission rules are deleted. The mirror is removed within a day after the last of its sessions.
    *
@@ -5232,7 +5232,7 @@ export class AgentsRest {
   /**
    * Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its price is removed if the caller has `billing:write`, and
    * otherwise applies to the next agent of that type. Its sessions stay readable, and their next turns fail with `AGENT_NOT_FOUND`.
-   * Fails with `CONFLICT` for a built-in agent or one of the operator.
+   * Fails with `CONFLICT` for a built-in agent or one of the operator, and while projects, automations or integrations name it.
    *
    * Requires `credential:manage`. `DELETE /api/v1/agents/{agentType}`.
    */
@@ -5895,7 +5895,8 @@ export class ProjectsRest {
   }
 
   /**
-   * Deletes a project and its configuration. Its sessions are kept, including their `projectId`.
+   * Deletes a project and its configuration. Its sessions are kept, including their `projectId`. While automations or integrations use it,
+   * the request fails with `CONFLICT`, which names them.
    *
    * Requires `project:manage`. `DELETE /api/v1/projects/{projectId}`.
    */

@@ -5,6 +5,8 @@ export interface AcceptedInvitation {
   tenantId: TenantId;
   /** Role of the member. */
   role: RoleName;
+  /** Role of the invitation. Present if the person was a member already, and keeps another role. */
+  invitedRole?: RoleName;
 }
 
 /** Versions of a pull request's settings or code. */
@@ -2503,7 +2505,7 @@ export interface CreateSession {
  */
 export interface Credential {
   name: CredentialName;
-  /** Paths of what uses the credential, for example `agents/claude`. Empty if nothing does. */
+  /** Paths of what uses the credential, for example `agents/claude`, `mcp-servers/docs` or `repositories/{repositoryId}`. Empty if nothing does. */
   usedBy: string[];
   /** Time of the last use, to within 5 minutes. Absent before the first one. */
   lastUsedAt?: Instant;
@@ -5182,6 +5184,11 @@ export interface JournalData {
   };
   /** A soft limit was exceeded. The subject is `billing/budget`, or `members/{userId}` for the limit of a member. */
   "budget.exceeded": {
+    /** Period of the limit. */
+    period: "day" | "month";
+  };
+  /** A hard limit has rejected a turn. The subject is that of `budget.exceeded`. A gateway does not record further rejections in the period. */
+  "budget.reached": {
     /** Period of the limit. */
     period: "day" | "month";
   };
@@ -10505,8 +10512,9 @@ export interface Tenant {
  * longer-lived cache or the provider's tools.
  *
  * A turn that an agent starts by itself counts for the member who sent the last
- * prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. With `rejectUncovered`, tests of agents
- * and the demonstrations still run. An automation's agent that has finished when its run exceeds a cost limit keeps its result.
+ * prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. A hard limit notifies the owners.
+ * With `rejectUncovered`, tests of agents and the demonstrations still run. An automation's agent that has finished when its run exceeds
+ * a cost limit keeps its result.
  */
 export interface TenantBudget {
   /** Limits for the tenant as a whole. */
@@ -11655,6 +11663,8 @@ export interface UsagePage {
   items: UsageItem[];
   /** Pass it as `cursor` to get the next page. Null on the last page. */
   nextCursor: Cursor | null;
+  /** Limits of the caller as a member. Only their own usage has them, and only if there are any. */
+  limits?: SpendingLimits;
 }
 
 /** Usage of the turn so far. */

@@ -169,6 +169,7 @@ const ACTIONS: Readonly<Record<Exclude<keyof JournalData, RegularType>, string> 
   "credits.granted": "added credits to the",
   "budget.changed": "changed the",
   "budget.exceeded": "noticed an exceeded soft limit:",
+  "budget.reached": "rejected a turn at a hard limit:",
   "configuration.changed": "changed the entry",
   "configuration.deleted": "deleted the entry",
   "configuration.skipped": "could not record all changes of the configuration.",

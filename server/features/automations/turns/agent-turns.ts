@@ -15,6 +15,7 @@ import type { OwnerCalls, SessionKey } from "../../../sessions/directory/owner-c
 import type { Subscriber } from "../../../sessions/log/broadcaster.ts";
 import type { SessionRuntime } from "../../../sessions/runtime/session-runtime.ts";
 import type { SessionRecord } from "../../../sessions/session-record.ts";
+import { deletedProject } from "../../settings/projects/project-checks.ts";
 import { type LocalTurn, type LocalTurnOptions, runLocalTurn } from "./local-turn.ts";
 
 /** Topic of the notification about the credits that a turn has cost so far. */
@@ -22,6 +23,7 @@ const SPENT_TOPIC = "turn.spent";
 
 export interface AgentTurnsOptions extends RemoteTurnsOptions {
   readonly sessions: Pick<SessionsService, "createSession" | "defaultAgent">;
+  readonly hasProject: (tenantId: string, projectId: string) => Promise<boolean>;
   readonly background: Pick<BackgroundSessions, "summary">;
   readonly owners: Pick<OwnerCalls, "serve" | "reach">;
 }
@@ -101,9 +103,10 @@ export class AgentTurns {
   }
 
   async #create({ owner, newSession, terms, onCreated, correlationId, isPrivate }: AgentTurn): Promise<string> {
-    const { sessions, logger } = this.#options;
+    const { sessions, hasProject, logger } = this.#options;
     requirePermission(owner, "session:create");
     const { name, projectId, metadata, source } = newSession;
+    if (projectId !== undefined && !(await hasProject(owner.tenantId, projectId))) throw deletedProject();
     const agentType = newSession.agentType ?? (await sessions.defaultAgent(owner.tenantId, projectId));
     const message = {
       type: "create_session",

@@ -82,9 +82,13 @@ async function reasonToPause({ createdBy }: ArchivedAutomation, definition: Defi
   const missing: string[] = [];
   await checkDefinition(definition, definition, tenantId, {
     checkAgent: async (agentType) => void ((await isInCatalogue(context, agentType)) || missing.push(agentType)),
-    hasProject: async (_, id) => projects.has(id) || hasProject(await configStore.tenant(tenantId), tenantId, id),
+    hasProject: async () => true,
     now,
   });
+  const { projectId } = definition;
+  if (projectId !== undefined && !projects.has(projectId) && !(await hasProject(await configStore.tenant(tenantId), tenantId, projectId))) {
+    return "This tenant does not have its project. Choose another one, and resume it.";
+  }
   if (missing.length > 0) return `This gateway has no agent "${missing[0]}". Choose another one, and resume it.`;
   if (definition.triggers.some((trigger) => trigger.type === "webhook" && trigger.scheme !== "none")) {
     return "An archive contains no secrets. Enter the secret of its webhook, and resume it.";

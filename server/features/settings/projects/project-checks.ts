@@ -54,6 +54,11 @@ export async function hasProject(tenant: TenantConfiguration, tenantId: string, 
   return (await tenant.read(projectsNamespace(tenantId), id)).entry !== null;
 }
 
+/** Returns the error for a run whose project is missing. It must not continue with the default agent and without its repository. */
+export function deletedProject(): GatewayError {
+  return new GatewayError("NOT_FOUND", "The project of the automation does not exist. Choose another project, or none.");
+}
+
 /** @param at JSON Pointer to the target in the message */
 export function noProject(at: string): GatewayError {
   return new GatewayError("NOT_FOUND", "The project does not exist.", {

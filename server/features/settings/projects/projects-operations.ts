@@ -2,7 +2,8 @@ import { isDeepStrictEqual } from "node:util";
 import type * as rest from "../../../../generated/gateway/operations.ts";
 import type { Project } from "../../../../generated/gateway/types.ts";
 import type { Catalogues } from "../../../agents/catalogue.ts";
-import type { ModuleContext } from "../../../core/modules/module.ts";
+import { checkUnused } from "../../../core/modules/dependents.ts";
+import type { Dependent, ModuleContext } from "../../../core/modules/module.ts";
 import type { Call } from "../../../core/request/call.ts";
 import { checkSettingFields } from "../../../core/request/known-fields.ts";
 import type { Membership } from "../../../core/request/membership.ts";
@@ -18,12 +19,14 @@ import { projectNamespace, projectsNamespace } from "../namespaces.ts";
 import type { TenantConfiguration } from "../tenant-configuration.ts";
 import { type ProjectRepositories, storedProject } from "./stored-project.ts";
 
-export interface ProjectsOperationsOptions extends Pick<ModuleContext, "now"> {
+export interface ProjectsOperationsOptions extends Pick<ModuleContext, "modules" | "now"> {
   readonly store: ConfigStore;
   readonly catalogues: Catalogues;
   readonly approvers: Pick<Approvers, "admit">;
   readonly repositories: ProjectRepositories;
 }
+
+const PAGE_SIZE = 100;
 
 /** `/api/v1/projects` */
 export class ProjectsOperations implements rest.ProjectsOperations<Call> {
@@ -97,9 +100,27 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     await retryOnConflict(async () => {
       const { version } = found(await readRecord(tenant, places, id), "project");
       checkPreconditions(preconditions, version, "project");
+      await checkUnused(this.#options.modules, membership, "project", id);
       await removeRecord(tenant, places, id, version, storeActor(membership));
     });
     return { status: 204 } as const;
+  }
+
+  /** Lists the projects with the agent and the repository that each needs. */
+  async dependents(tenantId: string): Promise<Dependent[]> {
+    const tenant = await this.#options.store.tenant(tenantId);
+    const projects: Project[] = [];
+    let cursor: string | undefined;
+    do {
+      const { records, nextCursor } = await listRecords(tenant, projectPlaces({ tenantId }), PAGE_SIZE, cursor);
+      projects.push(...records.map(({ value }) => value as Project));
+      cursor = nextCursor ?? undefined;
+    } while (cursor !== undefined);
+    return projects.map(({ name, agentType, source }) => ({
+      kind: "project",
+      name,
+      needs: { agent: [agentType], repository: [source?.repositoryId] },
+    }));
   }
 
   /** @throws GatewayError NOT_FOUND, CONFIG_UNAVAILABLE */
@@ -121,6 +142,6 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
 }
 
 /** Returns the location of the projects of a caller's tenant. */
-export function projectPlaces({ tenantId }: Membership): RecordPlaces {
+export function projectPlaces({ tenantId }: Pick<Membership, "tenantId">): RecordPlaces {
   return { index: projectsNamespace(tenantId), namespaceOf: (id) => projectNamespace(tenantId, id), key: "project" };
 }

@@ -1,29 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
+import type { SignInIssuer, SignInMethods } from "../../../../generated/gateway/types.ts";
 import type { IssuerConfig } from "../../../core/config/authentication.ts";
 import type { IdentityConfig } from "../../../core/config/identity.ts";
-
-/** An issuer at which people sign in, by the authorization code flow with PKCE (RFC 7636). */
-export interface SignInIssuer {
-  /** Name by which people recognize it. */
-  readonly name: string;
-  readonly clientId: string;
-  readonly scope: string;
-  /** Requested audience of the token. */
-  readonly audience?: string;
-  readonly authorizationEndpoint: string;
-  readonly tokenEndpoint: string;
-}
-
-/** Sign-in on the gateway's own pages. Without issuers and accounts, people enter a token. */
-export interface SignIn {
-  readonly issuers?: readonly SignInIssuer[];
-  /** Whether people have their accounts at the gateway itself. */
-  readonly hasAccounts?: true;
-  /** Whether the gateway can send links by email. */
-  readonly canSendEmail?: boolean;
-  /** Whether people may create an account without an invitation. */
-  readonly isOpen?: boolean;
-}
 
 /** Time after which the endpoints are looked for again if the issuer did not respond, in ms. */
 const PAUSE_MS = 30_000;
@@ -34,7 +12,7 @@ const TIMEOUT_MS = 1000;
 export function signInWith(
   config: Omit<IdentityConfig, "autoJoinRole"> & { devMode: boolean },
   now: () => number,
-): () => Promise<SignIn | null> {
+): () => Promise<SignInMethods | null> {
   const { devMode, authUrl, namedIssuers, builtinIdentity } = config;
   const searches = [
     ...(authUrl === null ? [] : [issuerSearch(new URL(authUrl).host, authUrl, config, now)]),

@@ -105,7 +105,11 @@ test("an invitation can give a custom role", async () => {
     customRole: "support",
     permissions: ["session:read"],
   });
-  expect((await accept(gateway, await invite(gateway), "acme~bob")).body).toEqual({ tenantId: "acme", role: "support" });
+  expect((await accept(gateway, await invite(gateway), "acme~bob")).body).toEqual({
+    tenantId: "acme",
+    role: "support",
+    invitedRole: "member",
+  });
 });
 
 test("a tenant has at most as many open invitations as the limit says", async () => {

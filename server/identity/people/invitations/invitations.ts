@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { AcceptedInvitation } from "../../../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { MembershipIndex } from "../../../core/platform/membership-index.ts";
@@ -186,7 +187,7 @@ export class Invitations {
     { token, ...person }: InvitedPerson,
     expected?: { readonly tenantId: string; readonly id: string },
     actor = byUser(person.userId),
-  ): Promise<{ tenantId: string; role: string }> {
+  ): Promise<AcceptedInvitation> {
     const found = await this.#find(token, person.userId);
     if (found === null) throw notValid();
     const { tenantId, row } = found;
@@ -221,7 +222,7 @@ export class Invitations {
     { tenantId, row }: { tenantId: string; row: InvitationRow },
     { userId, email, isVerified }: Newcomer,
     actor: Actor,
-  ): Promise<{ tenantId: string; role: string }> {
+  ): Promise<AcceptedInvitation> {
     const { storage, members, index, now, roleChanges } = this.#options;
     const member = await readMember(storage, tenantId, userId);
     if (member?.removed === 0) {
@@ -229,7 +230,7 @@ export class Invitations {
         if (row.accepted_by === null) await this.#use(tenantId, row, { userId, role: member.role }, [], actor);
         await members.storeEmail(tenantId, userId, email);
       }
-      return { tenantId, role: member.role };
+      return { tenantId, role: member.role, ...(row.accepted_by === null && row.role !== member.role && { invitedRole: row.role }) };
     }
     if (row.email !== null && row.email !== email.toLowerCase()) throw otherAddress(email);
     // The inviter vouches for the address that they name. The first owner has nobody to ask, and could invite any address.

@@ -80,7 +80,7 @@ test("an address that was only typed names nobody, until an invitation for it or
   expect((await people.operations.members.read({ userId: "kim" }, callOf())).body).toMatchObject({ email: KIM, emailUnverified: true });
   const kim = await members.current("acme", "kim");
   expect(kim?.hasUnverifiedEmail).toBe(true);
-  expect(await claim("kim", KIM, KIM, "admin")).toEqual({ tenantId: "acme", role: "viewer" });
+  expect(await claim("kim", KIM, KIM, "admin")).toEqual({ tenantId: "acme", role: "viewer", invitedRole: "admin" });
   await claimAnswers.confirmed({ userId: "leo", email: "leo@acme.example" });
   expect([await named(KIM), await named("leo@acme.example"), kim?.hasUnverifiedEmail]).toEqual(["kim", "leo", false]);
   expect(await invitations.list("acme")).toEqual([]);

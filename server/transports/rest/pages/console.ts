@@ -4,8 +4,8 @@ import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { CONSOLE_PATHS } from "../../../../generated/gateway/console-paths.ts";
+import type { SignInMethods } from "../../../../generated/gateway/types.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
-import type { SignIn } from "../../../identity/people/auth/sign-in.ts";
 import { CONSENT_PAGE } from "../../../identity/provider/protocol.ts";
 import type { ReverseProxies } from "../../http/reverse-proxies.ts";
 import { unknownPathError } from "../../http/send-problem.ts";
@@ -43,7 +43,7 @@ export interface ConsoleOptions {
   readonly logger: Logger;
   readonly proxies: ReverseProxies;
   /** Returns how people get a token; null if the gateway requires none. */
-  readonly signIn: () => Promise<SignIn | null>;
+  readonly signIn: () => Promise<SignInMethods | null>;
   /** The gateway's own identity provider; null if people have their accounts elsewhere. */
   readonly identity: object | null;
   readonly previews: { readonly frameSource: string | null };
@@ -117,7 +117,7 @@ function isBrowser({ headers }: FastifyRequest): boolean {
 }
 
 /** Returns the content security policy. The page sends a sign-in code to the token issuer that sent it. */
-function policy(signIn: SignIn | null, frameSource: string | null): string {
+function policy(signIn: SignInMethods | null, frameSource: string | null): string {
   const issuers = new Set(signIn?.issuers?.map(({ tokenEndpoint }) => new URL(tokenEndpoint).origin));
   return [
     "default-src 'none'",

@@ -1,5 +1,7 @@
 import { GatewayError, RestClient } from "#sdk";
+import { showProblem } from "../../page/problems.ts";
 import { ROOT } from "../../page/root.ts";
+import { keptRoleText } from "../../ui/role-name.ts";
 
 const INCOMPLETE_LINK = "The link is not complete. Open it exactly as you received it.";
 
@@ -14,7 +16,8 @@ export async function acceptInvitation(accessToken: string): Promise<void> {
   const token = location.hash.slice(1);
   if (invitationId === "" || token === "") throw new Error(INCOMPLETE_LINK);
   try {
-    await new RestClient({ url: ROOT.href, token: accessToken }).invitations.accept({ invitationId, body: { token } });
+    const { body } = await new RestClient({ url: ROOT.href, token: accessToken }).invitations.accept({ invitationId, body: { token } });
+    if (body.invitedRole !== undefined) showProblem(keptRoleText(body));
   } catch (error) {
     const isDamaged = error instanceof GatewayError && error.details.length > 0;
     throw isDamaged ? new Error(INCOMPLETE_LINK, { cause: error }) : error;

@@ -1,5 +1,6 @@
 import { expiryOf } from "#sdk/shared/token";
-import { type Issuer, ROOT, SIGN_IN } from "../../page/root.ts";
+import type { AccessToken, AccessTokenRequest, SignInError, SignInIssuer } from "../../../../../generated/gateway/types.ts";
+import { ROOT, SIGN_IN } from "../../page/root.ts";
 import { chosenTenant } from "../../page/tenant.ts";
 import { requestToken, TokenRejectedError } from "./token-endpoint.ts";
 
@@ -9,8 +10,8 @@ export interface Grant {
   /** Unix milliseconds; infinite if unknown. */
   readonly expiresAt: number;
   readonly refreshToken?: string;
-  /** Issuer that renews it. */
-  readonly issuer?: Issuer;
+  /** SignInIssuer that renews it. */
+  readonly issuer?: SignInIssuer;
 }
 
 /** A sign-in that has not returned from the issuer. */
@@ -30,7 +31,7 @@ interface LeftPage extends Pending {
 const KEY = "sign-in";
 
 /** Issuers at which people sign in. Without one, they enter a token. */
-export const issuers: readonly Issuer[] = SIGN_IN?.issuers ?? [];
+export const issuers: readonly SignInIssuer[] = SIGN_IN?.issuers ?? [];
 
 /** Whether people have their accounts at the gateway itself. The browser then has a cookie instead of a refresh token. */
 export const hasAccounts = SIGN_IN?.hasAccounts === true;
@@ -44,19 +45,22 @@ export function leaveToAccount(): void {
 
 /** Returns a token for the tenant of this tab; null if the person has to sign in. @throws Error if the gateway cannot be reached */
 export async function sessionGrant(): Promise<Grant | null> {
-  const post = (path: string, body: object) =>
-    fetch(new URL(`auth/${path}`, ROOT), { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) });
-  const response = await post("access-token", { tenantId: chosenTenant() ?? "" });
+  const body = JSON.stringify({ tenantId: chosenTenant() ?? "" } satisfies AccessTokenRequest);
+  const response = await fetch(new URL("auth/access-token", ROOT), {
+    method: "POST",
+    headers: { "content-type": "application/json" },
+    body,
+  });
   if (response.status === 401 || response.status === 403) return null;
   // Many people behind this address may be signed out.
-  if (response.status === 429 && ((await response.json()) as { code?: string }).code === "NOT_SIGNED_IN") return null;
+  if (response.status === 429 && ((await response.json()) as SignInError).code === "NOT_SIGNED_IN") return null;
   if (!response.ok) throw new Error(`The gateway answered with status ${response.status}.`);
-  const { accessToken } = (await response.json()) as { accessToken: string };
+  const { accessToken } = (await response.json()) as AccessToken;
   return grantOf(accessToken);
 }
 
 /** Leaves the page to sign in at an issuer. */
-export async function leaveToSignIn(issuer: Issuer): Promise<void> {
+export async function leaveToSignIn(issuer: SignInIssuer): Promise<void> {
   const pending = { state: randomText(), verifier: randomText() };
   const left: LeftPage = { ...pending, path: location.href.slice(location.origin.length), issuer: issuer.name };
   sessionStorage.setItem(KEY, JSON.stringify(left));
@@ -64,7 +68,7 @@ export async function leaveToSignIn(issuer: Issuer): Promise<void> {
 }
 
 /** Returns the address at which people sign in, by the authorization code flow with PKCE (RFC 7636). */
-async function authorizationUrl(issuer: Issuer, { state, verifier }: Pending): Promise<string> {
+async function authorizationUrl(issuer: SignInIssuer, { state, verifier }: Pending): Promise<string> {
   const { authorizationEndpoint, clientId, scope, audience } = issuer;
   const challenge = await crypto.subtle.digest("SHA-256", new TextEncoder().encode(verifier));
   const url = new URL(authorizationEndpoint);
@@ -103,14 +107,14 @@ export async function returnFromSignIn(): Promise<Grant | null> {
 }
 
 /** Exchanges the response of an issuer for a token. @throws Error if the issuer rejects */
-function grantFrom(answer: URLSearchParams, issuer: Issuer, { verifier }: Pending): Promise<Grant> {
+function grantFrom(answer: URLSearchParams, issuer: SignInIssuer, { verifier }: Pending): Promise<Grant> {
   const code = answer.get("code");
   if (code === null) throw new Error(answer.get("error_description") ?? answer.get("error") ?? "The issuer sent no code.");
   return requestGrant(issuer, { grant_type: "authorization_code", code, redirect_uri: ROOT.href, code_verifier: verifier });
 }
 
 /** Returns a new token; null if the person has to sign in again. @throws Error if the issuer cannot be reached */
-export async function refreshed(refreshToken: string, issuer: Issuer): Promise<Grant | null> {
+export async function refreshed(refreshToken: string, issuer: SignInIssuer): Promise<Grant | null> {
   try {
     return { refreshToken, ...(await requestGrant(issuer, { grant_type: "refresh_token", refresh_token: refreshToken })) };
   } catch (error) {
@@ -124,7 +128,7 @@ export function grantOf(token: string): Grant {
   return { token, expiresAt: expiryOf(token) ?? Number.POSITIVE_INFINITY };
 }
 
-async function requestGrant(issuer: Issuer, parameters: Readonly<Record<string, string>>): Promise<Grant> {
+async function requestGrant(issuer: SignInIssuer, parameters: Readonly<Record<string, string>>): Promise<Grant> {
   const { token, ...rest } = await requestToken(issuer.tokenEndpoint, { ...parameters, client_id: issuer.clientId });
   return { ...grantOf(token), ...rest, issuer };
 }

@@ -61,7 +61,8 @@ public final class ProjectsService {
   }
 
   /**
-   * Deletes a project and its configuration. Its sessions are kept, including their {@code projectId}.
+   * Deletes a project and its configuration. Its sessions are kept, including their {@code projectId}. While automations or integrations use it,
+   * the request fails with {@code CONFLICT}, which names them.
    * <p><code>DELETE /api/v1/projects/{projectId}</code>. Requires {@code project:manage}.
    */
   public void delete(String projectId, CallOption... options) {

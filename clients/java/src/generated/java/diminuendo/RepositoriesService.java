@@ -67,7 +67,7 @@ public final class RepositoriesService {
 
   /**
    * Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
-   * or deliver.
+   * or deliver. While projects or automations use it, the request fails with {@code CONFLICT}, which names them.
    * <p>Its permission rules are deleted. The mirror is removed within a day after the last of its sessions.
    * <p><code>DELETE /api/v1/repositories/{repositoryId}</code>. Requires {@code integration:manage}.
    */

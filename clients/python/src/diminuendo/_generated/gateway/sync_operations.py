@@ -3650,7 +3650,7 @@ class SyncRepositoriesOperations:
         if_none_match: Optional[str] = None,
     ) -> None:
         """Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
-        or deliver.
+        or deliver. While projects or automations use it, the request fails with `CONFLICT`, which names them.
 
         Its permission rules are deleted. The mirror is removed within a day after the last of its sessions.
 
@@ -7427,7 +7427,7 @@ class SyncAgentsOperations:
     ) -> None:
         """Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its price is removed if the caller has `billing:write`, and
         otherwise applies to the next agent of that type. Its sessions stay readable, and their next turns fail with `AGENT_NOT_FOUND`.
-        Fails with `CONFLICT` for a built-in agent or one of the operator.
+        Fails with `CONFLICT` for a built-in agent or one of the operator, and while projects, automations or integrations name it.
 
         `DELETE /api/v1/agents/{agentType}`. Requires `credential:manage`.
 
@@ -9388,7 +9388,8 @@ class SyncProjectsOperations:
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
     ) -> None:
-        """Deletes a project and its configuration. Its sessions are kept, including their `projectId`.
+        """Deletes a project and its configuration. Its sessions are kept, including their `projectId`. While automations or integrations use it,
+        the request fails with `CONFLICT`, which names them.
 
         `DELETE /api/v1/projects/{projectId}`. Requires `project:manage`.
 

@@ -27,6 +27,8 @@ class AcceptedInvitation(TypedDict):
     tenantId: TenantId
     role: RoleName
     """Role of the member."""
+    invitedRole: NotRequired[RoleName]
+    """Role of the invitation. Present if the person was a member already, and keeps another role."""
 
 
 ContentHash: TypeAlias = str
@@ -5749,7 +5751,7 @@ class Credential(TypedDict):
 
     name: CredentialName
     usedBy: list[str]
-    """Paths of what uses the credential, for example `agents/claude`. Empty if nothing does."""
+    """Paths of what uses the credential, for example `agents/claude`, `mcp-servers/docs` or `repositories/{repositoryId}`. Empty if nothing does."""
     lastUsedAt: NotRequired[Instant]
     """Time of the last use, to within 5 minutes. Absent before the first one."""
     updatedAt: Instant
@@ -11576,8 +11578,9 @@ class TenantBudget(TypedDict):
     longer-lived cache or the provider's tools.
 
     A turn that an agent starts by itself counts for the member who sent the last
-    prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. With `rejectUncovered`, tests of agents
-    and the demonstrations still run. An automation's agent that has finished when its run exceeds a cost limit keeps its result.
+    prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. A hard limit notifies the owners.
+    With `rejectUncovered`, tests of agents and the demonstrations still run. An automation's agent that has finished when its run exceeds
+    a cost limit keeps its result.
     """
 
     tenant: NotRequired[SpendingLimits]
@@ -11964,6 +11967,8 @@ class UsagePage(TypedDict):
     """Items of this page."""
     nextCursor: Optional[Cursor]
     """Pass it as `cursor` to get the next page. Null on the last page."""
+    limits: NotRequired[SpendingLimits]
+    """Limits of the caller as a member. Only their own usage has them, and only if there are any."""
 
 
 class UserName(TypedDict):

@@ -20,7 +20,7 @@ import java.util.List;
  * credentials, even if a member continues in the reviewer's session or keeps an attempt. A turn, a summary or a draft in another member's
  * session also uses the tenant's credentials.
  * @param name Name of a credential, and of the environment variable by which agents receive it.
- * @param usedBy Paths of what uses the credential, for example {@code agents/claude}. Empty if nothing does.
+ * @param usedBy Paths of what uses the credential, for example {@code agents/claude}, {@code mcp-servers/docs} or <code>repositories/{repositoryId}</code>. Empty if nothing does.
  * @param lastUsedAt Time of the last use, to within 5 minutes. Absent before the first one. Optional.
  * @param updatedAt Time of the last change.
  * @param updatedBy User who made the last change.
@@ -44,7 +44,7 @@ public record Credential(
 
     /** Name of a credential, and of the environment variable by which agents receive it. */
     public Builder name(String value) { this.name = value; return this; }
-    /** Paths of what uses the credential, for example {@code agents/claude}. Empty if nothing does. */
+    /** Paths of what uses the credential, for example {@code agents/claude}, {@code mcp-servers/docs} or <code>repositories/{repositoryId}</code>. Empty if nothing does. */
     public Builder usedBy(List<String> value) { this.usedBy = value; return this; }
     /** Time of the last use, to within 5 minutes. Absent before the first one. Optional. */
     public Builder lastUsedAt(Instant value) { this.lastUsedAt = value; return this; }

@@ -11,8 +11,9 @@ import java.util.Map;
  * free. A model has one price for each kind of token, so the gateway adds no surcharges for a tier, a region, a long context, audio, a
  * longer-lived cache or the provider's tools.
  * <p>A turn that an agent starts by itself counts for the member who sent the last
- * prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. With {@code rejectUncovered}, tests of agents
- * and the demonstrations still run. An automation's agent that has finished when its run exceeds a cost limit keeps its result.
+ * prompt. A soft limit notifies the owners, or the member whose limit it is, once in each period. A hard limit notifies the owners.
+ * With {@code rejectUncovered}, tests of agents and the demonstrations still run. An automation's agent that has finished when its run exceeds
+ * a cost limit keeps its result.
  * @param tenant Limits for the tenant as a whole. Optional.
  * @param eachMember Default limits of each member. Optional.
  * @param members Limits for certain members, by user ID. Each amount replaces only the same amount of {@code eachMember}. At most {@code memberLimits}. Optional.
