@@ -1,10 +1,10 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { keptRoleText } from "../page/role-name.ts";
 import { ROOT, SIGN_IN } from "../page/root.ts";
 import { chooseTenant } from "../page/tenant.ts";
 import { Button } from "../ui/button.tsx";
 import { Field, Form, Problem, useAction } from "../ui/form.tsx";
-import { keptRoleText } from "../ui/role-name.ts";
 import { auth } from "./auth-client.ts";
 import { fragment, openPage } from "./navigation.ts";
 import { SignInForm } from "./sign-in-page.tsx";

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { identity } from "../gateway/client.ts";
 import { stepUp } from "../gateway/sign-in/step-up.ts";
 import { useMaySee } from "../gateway/use-may-see.ts";
+import { roleName } from "../page/role-name.ts";
 import { menuPages, route } from "../page/router.ts";
 import { SETTINGS_GROUPS } from "../page-declaration.ts";
 import { Button } from "../ui/button.tsx";
@@ -10,7 +11,6 @@ import { Icon } from "../ui/icon.tsx";
 import { Lazy } from "../ui/lazy.tsx";
 import { Link } from "../ui/link.tsx";
 import { PageHeader } from "../ui/page-header.tsx";
-import { roleName } from "../ui/role-name.ts";
 
 const loadStepUp = async () => (await import("../shell/step-up-dialog.tsx")).StepUpDialog;
 

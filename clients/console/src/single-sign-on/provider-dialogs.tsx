@@ -2,12 +2,12 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { RoleDefinition } from "#sdk";
 import { rest } from "../gateway/rest.ts";
+import { roleName } from "../page/role-name.ts";
 import { ROOT } from "../page/root.ts";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Choice, TextField } from "../ui/fields.tsx";
 import { Field, Form } from "../ui/form.tsx";
-import { roleName } from "../ui/role-name.ts";
 import { changeProvider, FIELD_NAMES, type Provider } from "./providers.ts";
 import { UrlRow } from "./url-row.tsx";
 

@@ -5,12 +5,12 @@ import { invitableRoles, isOwner, successorsOf } from "../access/member-rules.ts
 import { identity } from "../gateway/client.ts";
 import { hasAccounts } from "../gateway/sign-in/authorization.ts";
 import { number } from "../page/format.ts";
+import { roleName } from "../page/role-name.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { ListSection } from "../ui/list-section.tsx";
 import { Menu, MenuItem } from "../ui/menu.tsx";
-import { roleName } from "../ui/role-name.ts";
 import { Row } from "../ui/row.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
 import { memberLabel, useMembers, useRoles } from "../ui/use-lists.ts";

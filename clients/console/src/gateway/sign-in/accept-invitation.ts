@@ -1,7 +1,7 @@
 import { GatewayError, RestClient } from "#sdk";
 import { showProblem } from "../../page/problems.ts";
+import { keptRoleText } from "../../page/role-name.ts";
 import { ROOT } from "../../page/root.ts";
-import { keptRoleText } from "../../ui/role-name.ts";
 
 const INCOMPLETE_LINK = "The link is not complete. Open it exactly as you received it.";
 
