@@ -6,7 +6,7 @@ const STAGES = Object.entries({
   common: [
     "repositories/source-bar.tsx",
     "repositories/setup-card.tsx",
-    "landings/landing-queues.tsx",
+    "home/landing-queues.tsx",
     "settings/settings-frame.tsx",
     "content/one-time-text.tsx",
     "ui/list-section.tsx",

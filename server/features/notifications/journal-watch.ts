@@ -322,7 +322,6 @@ export class JournalWatch {
     return recipients.flatMap((to) => notify({ userId: to, kind: "jobDead", title: type, text, subject, key: "dead" }));
   }
 
-  /** Notifies the member whose limit is exceeded; for a limit of the tenant, its owners. */
   /** Notifies the owners, who can raise the limit. The member has got the error. */
   async #budgetReached(tenantId: string, subject: string, period: "day" | "month", time: number): Promise<Statement[]> {
     const { members } = this.#options;
@@ -333,6 +332,7 @@ export class JournalWatch {
     return (await recipientsOf(members, tenantId, [], "billing:write")).flatMap((to) => notify({ ...notice, userId: to }));
   }
 
+  /** Notifies the member whose limit is exceeded; for a limit of the tenant, its owners. */
   async #budgetExceeded(tenantId: string, subject: string, period: "day" | "month", time: number): Promise<Statement[]> {
     const { members } = this.#options;
     const userId = /^members\/(.+)$/.exec(subject)?.[1];

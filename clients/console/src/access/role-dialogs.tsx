@@ -28,7 +28,8 @@ export function RoleDialog({ role, offered, onDone, onClose }: RoleDialogProps):
         : { name: role.name, ...(await ifUnchanged(role, rest.roles.read({ name: role.name }), body)) };
     await requested(() => rest.roles.write({ ...condition, body })).catch((error: Error) => {
       const { cause } = error;
-      throw cause instanceof GatewayError && cause.code === "PRECONDITION_FAILED" ? new Error(`There is a role “${name}” already.`) : error;
+      const exists = role === undefined && cause instanceof GatewayError && cause.code === "PRECONDITION_FAILED";
+      throw exists ? new Error(`There is a role “${name}” already.`) : error;
     });
     onDone();
   };

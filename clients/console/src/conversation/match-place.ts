@@ -1,6 +1,6 @@
 /* Finds the words of a search result in the text of its turn. Pure. */
 
-/** The words that have matched, and others beside them that tell this place from similar ones. */
+/** The words that have matched, and others beside them that distinguish this place from similar ones. */
 export interface Sought {
   readonly words: readonly string[];
   readonly context: readonly string[];

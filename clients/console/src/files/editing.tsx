@@ -2,14 +2,14 @@ import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { Lines } from "../content/diff.tsx";
 import { diffOf } from "../content/diff-parts.ts";
+import type { Content } from "../open-files/load-content.ts";
+import type { WorkspaceFile } from "../open-files/workspace-file.ts";
 import { announce } from "../page/announce.ts";
 import { counted } from "../page/format.ts";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
 import { useAction } from "../ui/form.tsx";
 import { lazy } from "../ui/lazy.tsx";
-import type { Content } from "./load-content.ts";
-import type { WorkspaceFile } from "./workspace-file.ts";
 
 const Editor = lazy(async () => (await import("./editor.tsx")).Editor);
 

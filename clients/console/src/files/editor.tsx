@@ -18,8 +18,8 @@ import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { type CodeNode, highlight } from "../content/highlight.ts";
 import { languageOf } from "../content/language-of.ts";
+import type { WorkspaceFile } from "../open-files/workspace-file.ts";
 import { isWriting } from "../page/typing.ts";
-import type { WorkspaceFile } from "./workspace-file.ts";
 
 /** Length from which a text without a parser stays without colours, as they would delay typing. */
 const MAX_HIGHLIGHTED_LENGTH = 100_000;

@@ -2,14 +2,14 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { Markdown } from "../content/markdown/markdown.tsx";
 import { downloadWorkspaceFile } from "../gateway/workspace-files.ts";
+import { PART_BYTES, type PresentContent } from "../open-files/load-content.ts";
+import type { WorkspaceFile } from "../open-files/workspace-file.ts";
 import { quote } from "../page/drafts.ts";
 import { bytes } from "../page/format.ts";
 import { attempt } from "../page/problems.ts";
 import { PreviewFrame } from "../preview/preview-frame.tsx";
 import { Button } from "../ui/button.tsx";
-import { PART_BYTES, type PresentContent } from "./load-content.ts";
 import { SourceView } from "./source-view.tsx";
-import type { WorkspaceFile } from "./workspace-file.ts";
 
 interface FileContentProps {
   readonly file: WorkspaceFile;

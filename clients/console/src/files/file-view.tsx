@@ -5,6 +5,7 @@ import type { SessionView } from "#sdk/view";
 import { EditorItems } from "../content/editor-items.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { downloadWorkspaceFile } from "../gateway/workspace-files.ts";
+import type { WorkspaceFile } from "../open-files/workspace-file.ts";
 import { attempt } from "../page/problems.ts";
 import { open } from "../page/router.ts";
 import { baseName } from "../page/tree-rows.ts";
@@ -20,7 +21,6 @@ import { Switch } from "../ui/switch.tsx";
 import { Editing } from "./editing.tsx";
 import { FileContent, isHtml, isMarkdown } from "./file-content.tsx";
 import { Versions } from "./versions.tsx";
-import type { WorkspaceFile } from "./workspace-file.ts";
 
 const MODE_NAMES = { content: "Content", source: "Source", versions: "Versions" };
 

@@ -4,13 +4,13 @@ import { useEffect, useMemo, useRef } from "preact/hooks";
 import type { Session } from "#sdk";
 import { changeOf, type SessionView } from "#sdk/view";
 import { mayChange } from "../gateway/may-change.ts";
+import { unsavedPaths, workspaceFile } from "../open-files/workspace-file.ts";
 import { addressOf } from "../page/router.ts";
 import type { Route } from "../page/routes.ts";
 import { Link } from "../ui/link.tsx";
 import { FileFinder } from "./file-finder.tsx";
 import { FileTree } from "./file-tree.tsx";
 import { FileView } from "./file-view.tsx";
-import { unsavedPaths, workspaceFile } from "./workspace-file.ts";
 import { WorkspaceTree } from "./workspace-tree.ts";
 
 /** Time after which changes are found that no event reports, such as those from a terminal, in ms. */

@@ -52,7 +52,7 @@ const FirstSteps = lazy(async () => (await import("./first-steps.tsx")).FirstSte
 const TaskPreparation = lazy(async () => (await import("./task-preparation.tsx")).TaskPreparation, true);
 const CompareTask = lazy(async () => (await import("../comparisons/compare-task.tsx")).CompareTask, true);
 const OpenComparisons = lazy(async () => (await import("../comparisons/open-comparisons.tsx")).OpenComparisons, true);
-const LandingQueues = lazy(async () => (await import("../landings/landing-queues.tsx")).LandingQueues);
+const LandingQueues = lazy(async () => (await import("./landing-queues.tsx")).LandingQueues);
 const TaskLanding = lazy(async () => (await import("../landings/task-landing.tsx")).TaskLanding);
 const SetupOffer = lazy(async () => (await import("../setup/setup-offer.tsx")).SetupOffer);
 const TeamSteps = lazy(async () => (await import("../setup/team-steps.tsx")).TeamSteps);

@@ -5,6 +5,7 @@ import { useEffect, useRef } from "preact/hooks";
 import type { NewSessionPreview } from "#sdk";
 import { rest } from "../gateway/rest.ts";
 import { attempt } from "../page/problems.ts";
+import { isField } from "../page/typing.ts";
 import { IconButton } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Drawing } from "../ui/icon.tsx";
@@ -28,7 +29,7 @@ async function linkTo({ sessionId, target }: PreviewProps): Promise<string> {
 export function PreviewFrame({ title, revision, ...preview }: PreviewProps & { title: string; revision: unknown }): JSX.Element {
   const { value: url, problem, reload } = useLoaded(() => linkTo(preview), [JSON.stringify(preview), revision]);
   const frame = useRef<HTMLIFrameElement>(null);
-  useEffect(() => (frame.current === null ? undefined : guardTyping(frame.current)), [url]);
+  useEffect(() => (frame.current === null ? undefined : guardFocus(frame.current)), [url]);
   if (problem !== null) return <Failure message={problem} onRetry={reload} />;
   if (url === null) return <Skeleton lines={4} />;
   // A new address in the same element would add to the browser's history.
@@ -56,7 +57,7 @@ export function NewTabButton(preview: PreviewProps): JSX.Element {
  *
  * @returns a function that ends the guard
  */
-function guardTyping(frame: HTMLIFrameElement): () => void {
+function guardFocus(frame: HTMLIFrameElement): () => void {
   const end = new AbortController();
   const options = { capture: true, passive: true, signal: end.signal };
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -84,8 +85,4 @@ function guardTyping(frame: HTMLIFrameElement): () => void {
     end.abort();
     setTyping(false);
   };
-}
-
-function isField(target: EventTarget | null): target is HTMLElement {
-  return target instanceof HTMLElement && target.matches("input, textarea, [contenteditable='true']");
 }

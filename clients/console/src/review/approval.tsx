@@ -2,8 +2,8 @@
 import type { JSX } from "preact";
 import type { ChangedFilePage } from "#sdk";
 import { visibleText } from "../content/visible-text.tsx";
-import { unsavedPaths } from "../files/workspace-file.ts";
 import { remembered } from "../gateway/remembered.ts";
+import { unsavedPaths } from "../open-files/workspace-file.ts";
 import { draftOf } from "../page/drafts.ts";
 import { counted } from "../page/format.ts";
 import { Link } from "../ui/link.tsx";

@@ -35,8 +35,6 @@ export function StepUpDialog({ onEnd }: StepUp): JSX.Element {
 
 /** Returns the ID of the browser's session at the gateway; undefined if there is none any more. */
 async function currentSession(): Promise<string | undefined> {
-  const { sessions } = await auth("sessions").catch(() => ({
-    sessions: [],
-  }));
+  const { sessions } = await auth("sessions").catch(() => ({ sessions: [] }));
   return sessions.find(({ isCurrent }) => isCurrent)?.id;
 }

@@ -10,7 +10,7 @@ export interface Grant {
   /** Unix milliseconds; infinite if unknown. */
   readonly expiresAt: number;
   readonly refreshToken?: string;
-  /** SignInIssuer that renews it. */
+  /** Issuer that renews it. */
   readonly issuer?: SignInIssuer;
 }
 

@@ -5,6 +5,7 @@ import { readWays } from "../../../shared/next-step.ts";
 import { Counts } from "../content/counts.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { rest } from "../gateway/rest.ts";
+import { LandingFields, LoginField, landingOf, landingWaysOf } from "../landings/landing-fields.tsx";
 import { counted } from "../page/format.ts";
 import { TestCommandHint } from "../repositories/test-command-hint.tsx";
 import { ChangedSinceReview, LeftBehind, Remarks, seenTree } from "../review/approval.tsx";
@@ -14,7 +15,6 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Checkbox, Form, Problem } from "../ui/form.tsx";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { LandingFields, LoginField, landingOf, landingWaysOf } from "./landing-fields.tsx";
 
 /** Maximum number of files that are named for a session. */
 const MAX_LISTED = 50;

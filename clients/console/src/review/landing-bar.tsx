@@ -8,18 +8,18 @@ import { visibleText } from "../content/visible-text.tsx";
 import { may } from "../gateway/client.ts";
 import { mayChange } from "../gateway/may-change.ts";
 import { rest } from "../gateway/rest.ts";
+import { FixCommandHint } from "../landings/fix-command-hint.tsx";
+import { LandingFindings } from "../landings/landing-findings.tsx";
+import { LinkedText, QueueLine } from "../landings/landing-place.tsx";
+import { dismissed, shownFiles, useLanding } from "../landings/landing-state.ts";
+import { RejectDialog } from "../landings/reject-dialog.tsx";
+import { ReviewerDialog } from "../landings/reviewer-dialog.tsx";
 import { clockTime } from "../page/format.ts";
 import { open, route } from "../page/router.ts";
-import { LeftBehind } from "../review/approval.tsx";
 import { Button } from "../ui/button.tsx";
 import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
-import { FixCommandHint } from "./fix-command-hint.tsx";
-import { LandingFindings } from "./landing-findings.tsx";
-import { LinkedText, QueueLine } from "./landing-place.tsx";
-import { dismissed, shownFiles, useLanding } from "./landing-state.ts";
-import { RejectDialog } from "./reject-dialog.tsx";
-import { ReviewerDialog } from "./reviewer-dialog.tsx";
+import { LeftBehind } from "./approval.tsx";
 
 /** The row of a session's header with the step of its landing, the reason, and the decisions. */
 export function LandingBar({ session, landing }: { session: Session; landing: LandingStatus }): JSX.Element | null {

@@ -10,6 +10,8 @@ import { mayChange } from "../gateway/may-change.ts";
 import { rest } from "../gateway/rest.ts";
 import { firstPage } from "../gateway/session-groups.ts";
 import { groups, sessions } from "../gateway/sessions.ts";
+import { LandingPlace, LinkedText, RemainingTests, useFreshPlaces } from "../landings/landing-place.tsx";
+import { dismissed } from "../landings/landing-state.ts";
 import { recoveries } from "../page/reloading.ts";
 import { Button } from "../ui/button.tsx";
 import { ConfirmDialog } from "../ui/confirm-dialog.tsx";
@@ -19,8 +21,6 @@ import { Link } from "../ui/link.tsx";
 import { Skeleton } from "../ui/status.tsx";
 import { useDialog } from "../ui/use-dialog.ts";
 import { useLoaded } from "../ui/use-loaded.ts";
-import { LandingPlace, LinkedText, RemainingTests, useFreshPlaces } from "./landing-place.tsx";
-import { dismissed } from "./landing-state.ts";
 
 /** Number of the newest landings that the summary covers. */
 const NEWEST = 100;
