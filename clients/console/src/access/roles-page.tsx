@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import type { Identity, Member, RoleDefinition } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { updateSettings } from "../gateway/tenant-settings.ts";
 import { counted } from "../page/format.ts";
 import { attempt } from "../page/problems.ts";
 import { roleName } from "../page/role-name.ts";
@@ -144,10 +145,13 @@ function ApproversSection({ roles }: { roles: readonly string[] }): JSX.Element 
   const [changed, setChanged] = useState<readonly string[] | null>(null);
   const chosen = changed ?? loaded.value;
   const toggle = async (before: readonly string[], entry: string) => {
-    const list = before.includes(entry) ? before.filter((other) => other !== entry) : [...before, entry];
-    setChanged(list);
+    const toggled = (list: readonly string[]) => [...list.filter((other) => other !== entry), ...(before.includes(entry) ? [] : [entry])];
+    setChanged(toggled(before));
     try {
-      await rest.tenantSettings.update({ body: { settings: { [APPROVERS_SETTING]: list.length === 0 ? null : list } } });
+      await updateSettings((current) => {
+        const list = toggled(approversIn(current));
+        return { [APPROVERS_SETTING]: list.length === 0 ? null : list };
+      });
     } catch (error) {
       setChanged(before);
       throw error;

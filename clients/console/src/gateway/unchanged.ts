@@ -1,3 +1,8 @@
+interface Version<Resource> {
+  readonly body: Resource;
+  readonly etag: string | null;
+}
+
 /** The version that the person was warned of, by the resource that their editor shows. */
 const warnedOf = new WeakMap<object, string | null>();
 
@@ -11,7 +16,7 @@ const warnedOf = new WeakMap<object, string | null>();
  */
 export async function ifUnchanged<Resource extends object>(
   shown: Resource,
-  reading: PromiseLike<{ readonly body: Resource; readonly etag: string | null }>,
+  reading: Version<Resource> | PromiseLike<Version<Resource>>,
   change: object,
 ): Promise<{ ifMatch: string }> {
   const { body: current, etag } = await reading;
@@ -21,4 +26,13 @@ export async function ifUnchanged<Resource extends object>(
   warnedOf.set(shown, etag);
   const names = changed.map((name) => name.replace(/[A-Z]/g, " $&").toLowerCase()).join(", ");
   throw new Error(`Somebody else has changed this in the meantime: ${names}. Reload to see their change, or save again to replace it.`);
+}
+
+let lastSave: Promise<unknown> = Promise.resolve();
+
+/** Runs a save after the earlier ones. Controls that save at once would otherwise outdate each other's `ETag`. */
+export function afterEarlierSaves<Result>(save: () => Promise<Result>): Promise<Result> {
+  const saving = lastSave.then(save, save);
+  lastSave = saving;
+  return saving;
 }

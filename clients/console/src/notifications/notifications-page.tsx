@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import type { NotificationChannel, NotificationChannels, NotificationSettings } from "#sdk";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { afterEarlierSaves } from "../gateway/unchanged.ts";
 import { announce } from "../page/announce.ts";
 import { showProblem } from "../page/problems.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
@@ -51,15 +52,21 @@ function Settings(): JSX.Element {
   const settings = changed ?? value;
   if (failure !== null) return <Failure message={failure} onRetry={reload} />;
   if (settings === null) return <Skeleton lines={6} />;
-  const change: ChangeSettings = async (changes) => {
-    const body = Object.fromEntries(Object.entries({ ...settings, ...changes }).filter(([, entry]) => entry !== null));
-    setChanged((await rest.notifications.replace({ body })).body);
-    announce("Your settings are saved.");
-  };
-  const toggle = (kind: Kind, channel: NotificationChannel, isOn: boolean) => {
-    const others = (settings.channels?.[kind] ?? []).filter((name) => name !== channel);
-    run(() => change({ channels: { ...settings.channels, [kind]: isOn ? [...others, channel] : others } }));
-  };
+  const update = (changesOf: (current: NotificationSettings) => Parameters<ChangeSettings>[0]) =>
+    afterEarlierSaves(async () => {
+      const { body: current, etag } = await rest.notifications.read();
+      const body = Object.fromEntries(Object.entries({ ...current, ...changesOf(current) }).filter(([, entry]) => entry !== null));
+      setChanged((await rest.notifications.replace({ body, ifMatch: etag ?? "*" })).body);
+      announce("Your settings are saved.");
+    });
+  const change: ChangeSettings = (changes) => update(() => changes);
+  const toggle = (kind: Kind, channel: NotificationChannel, isOn: boolean) =>
+    run(() =>
+      update(({ channels }) => {
+        const others = (channels?.[kind] ?? []).filter((name) => name !== channel);
+        return { channels: { ...channels, [kind]: isOn ? [...others, channel] : others } };
+      }),
+    );
   return (
     <>
       <Section

@@ -1,8 +1,9 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
-import type { RetentionPolicy } from "#sdk";
+import { useRef, useState } from "preact/hooks";
 import { policyText, retentionOf, retentionSettings } from "../../../shared/retention.ts";
 import { rest } from "../gateway/rest.ts";
+import { type SettingValues, updateSettings } from "../gateway/tenant-settings.ts";
+import { markSaved, noteInput } from "../page/unsaved.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { Button } from "../ui/button.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
@@ -21,7 +22,7 @@ export function RetentionPage(): JSX.Element {
 
 /** The retention policy of the tenant. */
 function TenantRetention(): JSX.Element {
-  const { value, problem } = useLoaded(async () => retentionOf((await rest.tenantSettings.read()).body.settings), []);
+  const { value, problem } = useLoaded(async () => (await rest.tenantSettings.read()).body.settings, []);
   return (
     <section>
       <h2>Retention</h2>
@@ -35,15 +36,16 @@ function TenantRetention(): JSX.Element {
   );
 }
 
-function PolicyForm({ initial }: { initial: RetentionPolicy }): JSX.Element {
+function PolicyForm({ initial }: { initial: SettingValues }): JSX.Element {
   const [saved, setSaved] = useState(initial);
-  const [policy, setPolicy] = useState(initial);
+  const [policy, setPolicy] = useState(retentionOf(initial));
+  const form = useRef<HTMLFormElement>(null);
   const [isPreviewing, setPreviewing] = useState(false);
   const { run, isBusy, problem } = useAction();
   const isOff = Object.keys(policy).length === 0;
   const save = async () => {
-    await requested(() => rest.tenantSettings.update({ body: { settings: retentionSettings(policy) } }));
-    setSaved(policy);
+    setSaved(await requested(() => updateSettings(() => retentionSettings(policy), saved)));
+    markSaved(form.current);
   };
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
@@ -52,13 +54,13 @@ function PolicyForm({ initial }: { initial: RetentionPolicy }): JSX.Element {
   };
   return (
     <>
-      <form class="card rows" onSubmit={submit}>
+      <form ref={form} class="card rows" onSubmit={submit} onInput={noteInput}>
         <div class="setting">
           <RetentionFields policy={policy} onChange={setPolicy} />
         </div>
         <div class="setting wraps">
           <div>
-            <span role="status">{policyText(saved) || "Retention is off."}</span>
+            <span role="status">{policyText(retentionOf(saved)) || "Retention is off."}</span>
             <Problem message={problem} />
           </div>
           <Button type="submit" variant="primary" disabled={isBusy}>

@@ -2,6 +2,8 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
+import { updateSettings } from "../gateway/tenant-settings.ts";
+import { markSaved, noteInput } from "../page/unsaved.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { rejectionText } from "../ui/rejection-text.ts";
@@ -27,7 +29,7 @@ export function Configuration(): JSX.Element {
   const change = async (key: string, value: unknown, row = key) => {
     setRejection(null);
     try {
-      setChanged((await rest.tenantSettings.update({ body: { settings: { [key]: value } } })).body.settings);
+      setChanged(await updateSettings(() => ({ [key]: value }), settings));
       setLast({ key, before: settings[key] ?? null });
       return true;
     } catch (error) {
@@ -117,12 +119,14 @@ function NewSetting({ rejection, onAdd }: NewSettingProps): JSX.Element {
   const [value, setValue] = useState("");
   const add = async (event: Event) => {
     event.preventDefault();
+    const form = event.currentTarget as HTMLFormElement;
     if (!(await onAdd(key.trim(), readValue(value)))) return;
+    markSaved(form);
     setKey("");
     setValue("");
   };
   return (
-    <form class="setting" onSubmit={(event) => void add(event)}>
+    <form class="setting" onSubmit={(event) => void add(event)} onInput={noteInput}>
       <input
         class="input mono"
         aria-label="Key"

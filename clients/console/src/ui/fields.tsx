@@ -7,14 +7,16 @@ interface ChoiceProps<Value extends string> {
   readonly label: string;
   readonly value: Value;
   readonly choices: readonly (readonly [value: Value, name: string])[];
+  /** Name of a value that is none of the choices; by default the value. */
+  readonly unknownName?: string;
   /** Whether its form rejects the empty first choice. */
   readonly required?: boolean;
   readonly onChange: (value: Value) => void;
 }
 
 /** A labelled list of choices that reports each change. A value that is none of the choices stays one. */
-export function Choice<Value extends string>({ label, value, choices, required, onChange }: ChoiceProps<Value>): JSX.Element {
-  const all = choices.some(([known]) => known === value) ? choices : [[value, value] as const, ...choices];
+export function Choice<Value extends string>({ label, value, choices, unknownName, required, onChange }: ChoiceProps<Value>): JSX.Element {
+  const all = choices.some(([known]) => known === value) ? choices : [[value, unknownName ?? value] as const, ...choices];
   return (
     <label class="field">
       {label}

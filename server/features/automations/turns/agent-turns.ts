@@ -106,7 +106,7 @@ export class AgentTurns {
     const { sessions, hasProject, logger } = this.#options;
     requirePermission(owner, "session:create");
     const { name, projectId, metadata, source } = newSession;
-    if (projectId !== undefined && !(await hasProject(owner.tenantId, projectId))) throw deletedProject();
+    if (projectId !== undefined && !(await hasProject(owner.tenantId, projectId))) throw deletedProject("automation");
     const agentType = newSession.agentType ?? (await sessions.defaultAgent(owner.tenantId, projectId));
     const message = {
       type: "create_session",

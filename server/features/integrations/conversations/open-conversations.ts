@@ -9,6 +9,7 @@ import type { SessionsService } from "../../../sessions/api/sessions-service.ts"
 import type { OwnerCalls } from "../../../sessions/directory/owner-calls.ts";
 import type { Broadcaster } from "../../../sessions/log/broadcaster.ts";
 import type { ConfigStore } from "../../settings/config-store.ts";
+import { deletedProject, hasProject } from "../../settings/projects/project-checks.ts";
 import { projectAgent } from "../../settings/projects/project-defaults.ts";
 import type { IntegrationsService } from "../integrations-service.ts";
 import { type Channel, RejectedError } from "./channel.ts";
@@ -59,6 +60,8 @@ export function openConversations(
   });
   const { agentType, projectId } = settings;
   const agentOf = async () => {
+    if (projectId !== undefined && !(await hasProject(await parts.configStore.tenant(tenantId), tenantId, projectId)))
+      throw deletedProject("integration");
     const ofProject = projectId === undefined ? undefined : await projectAgent(parts.configStore, tenantId, projectId);
     return agentType ?? ofProject ?? (await catalogues.of(tenantId)).defaultType();
   };

@@ -54,9 +54,9 @@ export async function hasProject(tenant: TenantConfiguration, tenantId: string, 
   return (await tenant.read(projectsNamespace(tenantId), id)).entry !== null;
 }
 
-/** Returns the error for a run whose project is missing. It must not continue with the default agent and without its repository. */
-export function deletedProject(): GatewayError {
-  return new GatewayError("NOT_FOUND", "The project of the automation does not exist. Choose another project, or none.");
+/** Returns the error for work whose project is missing. It must not continue with the default agent and without its repository. */
+export function deletedProject(user: "automation" | "integration"): GatewayError {
+  return new GatewayError("NOT_FOUND", `The project of the ${user} does not exist. Choose another project, or none.`);
 }
 
 /** @param at JSON Pointer to the target in the message */

@@ -71,10 +71,11 @@ export function WorkFields({ draft, placeholders, agents, projects, onChange: re
           value={agentType}
           onChange={(next) => onChange({ agentType: next })}
         />
-        {projects.length > 0 && (
+        {(projects.length > 0 || projectId !== "") && (
           <Choice
             label="Project"
             value={projectId}
+            unknownName="A deleted project"
             choices={[["", "No project"], ...projects.map(({ id, name }) => [id, name] as const)]}
             onChange={(next) => onChange({ projectId: next })}
           />
@@ -101,6 +102,7 @@ function ReviewedRepository({ value, onChange }: { value: string; onChange: (rep
         label="Repository of the pull requests"
         value={value}
         choices={[["", "Choose a repository"], ...choices]}
+        unknownName="A removed repository"
         required
         onChange={onChange}
       />
