@@ -40,6 +40,11 @@ export function modelValidator(type: string, protocol = "gateway"): ValidateFunc
   return compiled(fromModel.get(protocol), `protocol.json#/$defs/${type}`);
 }
 
+/** Compiles a schema of the gateway in `protocol.json` that has no name. */
+export function inlineValidator(schema: object): ValidateFunction {
+  return (fromModel.get("gateway") as Ajv2020).compile(JSON.parse(JSON.stringify(schema).replaceAll('"#/', '"protocol.json#/')) as object);
+}
+
 /** Filled on first use, because most tests do not need these hundreds of files. */
 let fromOfficial: Map<string, Ajv2020> | undefined;
 
