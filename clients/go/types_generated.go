@@ -5703,6 +5703,9 @@ type SessionProcessList struct {
 	Items []SessionProcess `json:"items" zero:"[]"`
 	// Ports on which programs of the session listen, as in `ports.updated`. Absent if there are none.
 	Ports []int64 `json:"ports,omitzero"`
+	// Ports that the session cannot use, because other sessions that the caller can see listen on them. Only sessions without their own
+	// network share ports. Absent if there are none, and unless one of the processes has a `command`.
+	TakenPorts []TakenPort `json:"takenPorts,omitzero"`
 }
 
 // SessionProcess: A shell or command that runs on a terminal in the workspace of a session.
@@ -5739,6 +5742,14 @@ type ProcessNotice struct {
 	Host *string `json:"host,omitzero"`
 	// True if members could permit `host` when it was rejected. The host grants of the session say whether the caller can do so now.
 	IsGrantable *bool `json:"isGrantable,omitzero"`
+}
+
+// TakenPort: A port on which another session listens.
+type TakenPort struct {
+	// Number of a TCP port.
+	Port int64 `json:"port"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
 }
 
 // NewSessionProcess: Request body for starting a process.

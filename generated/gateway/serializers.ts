@@ -396,6 +396,7 @@ import type {
   StorageUsage,
   SubagentText,
   SummaryDraft,
+  TakenPort,
   Takeover,
   TakeoverMove,
   TakeoverMovePage,
@@ -882,6 +883,7 @@ export function serializeSessionPreview(value: SessionPreview): string {
 export function serializeSessionProcessList(value: SessionProcessList): string {
   let json = "{\"items\":" + `[${value.items.map(serializeSessionProcess).join(",")}]`;
   if (value.ports !== undefined) json += ",\"ports\":" + jsonOf(value.ports);
+  if (value.takenPorts !== undefined) json += ",\"takenPorts\":" + `[${value.takenPorts.map(serializeTakenPort).join(",")}]`;
   return json + "}";
 }
 
@@ -2199,6 +2201,10 @@ export function serializeCommitSummary(value: CommitSummary): string {
 
 export function serializeDraftProblem(value: DraftProblem): string {
   return "{\"code\":\"" + value.code + "\",\"message\":" + JSON.stringify(value.message) + "}";
+}
+
+export function serializeTakenPort(value: TakenPort): string {
+  return "{\"port\":" + jsonNumber(value.port) + ",\"sessionId\":\"" + value.sessionId + "\"}";
 }
 
 export function serializeProcessNotice(value: ProcessNotice): string {

@@ -11,6 +11,18 @@ model SessionProcessList {
 
   /** Ports on which programs of the session listen, as in `ports.updated`. Absent if there are none. */
   ports?: TcpPort[];
+
+  /**
+   * Ports that the session cannot use, because other sessions that the caller can see listen on them. Only sessions without their own
+   * network share ports. Absent if there are none, and unless one of the processes has a `command`.
+   */
+  takenPorts?: TakenPort[];
+}
+
+/** A port on which another session listens. */
+model TakenPort {
+  port: TcpPort;
+  sessionId: SessionId;
 }
 
 /** Request body for starting a process. */

@@ -47,6 +47,15 @@ test("Changes follows a terminal, comments follow their lines, and both ways to 
   await expectGoodPage(opened);
 });
 
+test("Changes follows a silent program in a terminal that this browser has not opened", async () => {
+  const { gateway, work, post } = await startLanding();
+  const id = await work("echo remark >> notes.txt");
+  const { page } = await openConsole(await useBrowser(), `${gateway.url}/s/${id}/changes`);
+  await page.locator(".diff-row", { hasText: "remark" }).waitFor();
+  await post(`/sessions/${id}/processes`, { command: "echo silent > silent.txt; sleep 600" });
+  await page.locator(".diff-row", { hasText: "silent" }).waitFor();
+});
+
 test("a held conflict is shown with all of its markers", async () => {
   const { gateway, folder, work, land, until } = await startLanding();
   const id = await work("echo Work > a.txt");

@@ -1,9 +1,11 @@
 import { dirname } from "node:path";
 import { expect, test } from "vitest";
-import type { Session } from "#sdk";
+import { RestClient, type Session } from "#sdk";
+import { freePort } from "../../../scripts/test/free-port.ts";
 import { createRepository, registerRepository, runShell, shellAgents } from "../../../server/test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
+import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { expectNoOverflow, openConsole, PHONE } from "./console-page.ts";
 import { SHOP } from "./vite-shop.ts";
@@ -117,4 +119,30 @@ test("the preview and the terminal name the host that the sandbox has rejected f
   await other.getByRole("button", { name: "Permitted hosts" }).click();
   await other.getByRole("dialog").getByRole("button", { name: "Revoke mirror.invalid:443" }).click();
   for (const tab of [other, page]) await tab.getByText("Permit for this session").waitFor();
+});
+
+test("a preview follows a redirect to another port, keeps its storage through a restart, and names the session that has a port", async () => {
+  const gateway = await GatewayProcess.start({ SANDBOX: "off" });
+  const rest = new RestClient({ url: gateway.url });
+  const [front, back] = [await freePort(), await freePort()];
+  const visits = '<script>document.write("<h1>Visit " + (localStorage.n = Number(localStorage.n ?? 0) + 1) + "</h1>")</script>';
+  const servers = `http.createServer((_, r) => r.writeHead(302, { location: "http://localhost:${back}/" }).end()).listen(${front}, "127.0.0.1");
+    http.createServer((_, r) => r.end(atob("${btoa(`<!doctype html>${visits}`)}"))).listen(${back}, "127.0.0.1")`;
+  const command = `${process.execPath} -e '${servers.replace("\n", "")}'`;
+  const create = async (name: string) => (await rest.sessions.create({ body: { agentType: "echo", name } })).body.id;
+  const [sessionId, second] = [await create("Shop"), await create("Second")];
+  await rest.sessionProcesses.create({ sessionId, body: { command } });
+  await expect.poll(async () => (await rest.sessionProcesses.list({ sessionId })).body.ports).toHaveLength(2);
+  const { page } = await openConsole(await useBrowser(), `${gateway.url}/s/${sessionId}/preview?port=${front}`);
+  const heading = page.frameLocator("iframe:visible").getByRole("heading", { name: "Visit" });
+  expect(await heading.innerText()).toBe("Visit 1");
+  await gateway.restart();
+  await page.reload();
+  expect(await heading.innerText()).not.toBe("Visit 1");
+
+  await page.goto(`${gateway.url}/s/${second}/preview`);
+  await page.getByLabel("Run command").fill(command);
+  await page.getByRole("button", { name: "Start", exact: true }).click();
+  await page.getByText(`Port ${front} is taken by Shop.`).waitFor();
+  await rest.sessions.delete({ sessionId });
 });

@@ -42,7 +42,11 @@ export function createSandbox(options: SandboxOptions): Sandbox {
   const { isolation, home } = options.launchSettings;
   const sandbox =
     isolation === undefined ? new NoSandbox(options.startUnisolated, ...loopbackServices(options)) : createIsolated(options, isolation);
-  options.share?.sharing.ports.set(options.share.role, sandbox.ports);
+  if (options.share !== undefined) {
+    const { sharing, role } = options.share;
+    sharing.ports.set(role, sandbox.ports);
+    sharing.usesMachineNetwork = isolation === undefined || isolation.sharesNetwork;
+  }
   return withSignIns(sandbox, home, options.warn);
 }
 

@@ -22,6 +22,8 @@ export class SandboxSharing {
   report: (event: AgentEvent) => void = () => undefined;
   /** The ports of the latest `Sandbox` of each role, also without isolation. */
   readonly ports = new Map<SandboxRole, SessionPorts>();
+  /** Whether the latest `Sandbox` has no network of its own. */
+  usesMachineNetwork = false;
   readonly #latest: Partial<Record<SandboxRole, Sandbox>> = {};
 
   /** Whether terminals have been started. */

@@ -144,6 +144,12 @@ export class AgentHosts {
     return (await Promise.all(asking)).flat();
   }
 
+  /** Whether the programs of a session share their ports with those of other sessions. Never rejects. */
+  async usesMachineNetwork(sessionId: string): Promise<boolean> {
+    const asking = this.#hosting(sessionId).map(([, { processes }]) => processes.call(sessionId, "usesMachineNetwork").catch(() => false));
+    return (await Promise.all(asking)).includes(true);
+  }
+
   /** Connects to one of these ports. Returns null for any other. */
   async connect(sessionId: string, port: number): Promise<Duplex | null> {
     for (const [name] of this.#hosting(sessionId)) {

@@ -13,6 +13,7 @@ import { withSessionTools } from "../../agents/home/session-tools.ts";
 import { NoSandbox } from "../../agents/process/no-sandbox.ts";
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
 import type { Sandbox } from "../../agents/process/sandbox.ts";
+import { killFound } from "../../agents/process/stray-processes.ts";
 import type { AgentEvent, AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
 import { createSandbox } from "../../agents/sandbox/create-sandbox.ts";
 import { PtyProcess } from "../../agents/sandbox/runner/pty-process.ts";
@@ -53,7 +54,7 @@ export interface ProcessOrder extends Size {
 /** Methods that the gateway calls. */
 export type ProcessMethods = Pick<
   SessionTerminals,
-  "start" | "write" | "resize" | "requestSnapshot" | "remove" | "end" | "hasJob" | "ports"
+  "start" | "write" | "resize" | "requestSnapshot" | "remove" | "end" | "hasJob" | "ports" | "usesMachineNetwork"
 >;
 
 interface Terminal {
@@ -159,6 +160,11 @@ export class SessionTerminals {
     return (await Promise.all(this.sharing.ports.values().map((ports) => ports.list()))).flat();
   }
 
+  /** Whether its programs share their ports with those of other sessions. */
+  usesMachineNetwork(): boolean {
+    return this.sharing.usesMachineNetwork;
+  }
+
   /** Connects to one of these ports. Returns null for any other. */
   async connect(port: number): Promise<Duplex | null> {
     for (const ports of this.sharing.ports.values()) {
@@ -236,15 +242,20 @@ export class SessionTerminals {
     if (this.#sandbox instanceof NoSandbox && launchSettings.isolation !== undefined)
       throw new GatewayError("INVALID_STATE", "The session has terminals from before it had a sandbox. Close them first.");
     this.#sandbox ??= createSandbox({ entry, workspace, launchSettings, share, warn, report, reportsAllHosts: true });
+    const [sandbox, marker] = [this.#sandbox, `${TERMINAL_MARKER}_${processId.replaceAll("-", "")}`];
     const env = {
       LANG: "C.UTF-8",
       ...minimalEnvironment(process.env),
       ...launchSettings.environment,
       ...TERMINAL_VARIABLES,
       [TERMINAL_MARKER]: "1",
+      [marker]: "1",
     };
+    const leftBehind = async () => (await sandbox.processes(marker)).map(({ id }) => id);
     return PtyProcess.start({
-      sandbox: this.#sandbox,
+      sandbox,
+      // Nothing would show a program that has left its terminal, for example with `setsid`.
+      onExit: async () => void (await killFound(leftBehind, (ids, signal) => sandbox.signal(ids, signal), "SIGTERM")),
       isolation: launchSettings.isolation,
       cwd: resolve(workspace),
       env: await withSessionTools(env, workspace, launchSettings),

@@ -18,7 +18,13 @@ function grantOf(userId = "bob", tenantId = "acme", sessionId = "s"): PreviewGra
 }
 
 function hostsWith(options: Partial<PreviewHostsOptions> = {}): PreviewHosts {
-  return new PreviewHosts({ devMode: false, previewDomain: "previews.example", allowedOrigins: [], ...options });
+  return new PreviewHosts({
+    devMode: false,
+    previewDomain: "previews.example",
+    allowedOrigins: [],
+    keys: { current: async () => ({ id: "a", value: "key" }) },
+    ...options,
+  });
 }
 
 function granted() {
@@ -88,15 +94,28 @@ test("a restriction ends the links of those whom it leaves out, and the gateway'
   expect(ended).toEqual(["bob", "ada", "eve"]);
 });
 
-test("each session, port and start of the gateway has its own origin", () => {
-  const hosts = hostsWith();
+test("each session, port and key has its own origin, which a restart keeps", async () => {
   const url = "http://localhost:8080";
-  const origins = [hosts.originOf("s", 1, url), hosts.originOf("s", 2, url), hosts.originOf("s", null, url), hosts.originOf("t", 1, url)];
-  expect(new Set([...origins, hostsWith().originOf("s", 1, url)]).size).toBe(5);
-  expect(hosts.originOf("s", 1, url)).toBe(origins[0]);
-  expect(hostsWith({ devMode: true }).originOf("s", 1, url)).toMatch(/^https:\/\/[\da-f]{32}\.previews\.example$/);
-  expect(hostsWith(DEV).originOf("s", 1, url)).toMatch(/^http:\/\/[\da-f]{32}\.localhost:8080$/);
-  expect(() => hostsWith({ previewDomain: null }).originOf("s", 1, url)).toThrow("PREVIEW_DOMAIN");
+  const originOf = (options: Partial<PreviewHostsOptions>, sessionId = "s", port: number | null = 1) =>
+    hostsWith(options).originOf(sessionId, port, url);
+  const keys = { current: async () => ({ id: "b", value: "other" }) };
+  const origins = await Promise.all([originOf({}), originOf({}, "s", 2), originOf({}, "s", null), originOf({}, "t"), originOf({ keys })]);
+  expect(new Set(origins).size).toBe(5);
+  expect(await originOf({})).toBe(origins[0]);
+  expect(await originOf({ devMode: true })).toMatch(/^https:\/\/[\da-f]{32}\.previews\.example$/);
+  expect(await originOf(DEV)).toMatch(/^http:\/\/[\da-f]{32}\.localhost:8080$/);
+  await expect(originOf({ previewDomain: null })).rejects.toThrow("PREVIEW_DOMAIN");
+});
+
+test("a grant that another has led to does not outlast it", () => {
+  const { grants, clock } = granted();
+  const first = grantOf();
+  grants.redeem(grants.add(first).secret, HOST);
+  clock.now += LIMITS.previewAccess - 1;
+  const cookie = grants.redeem(grants.add(grantOf(), first).secret, HOST)?.cookie ?? "";
+  expect(grants.byCookie(cookie, HOST)).not.toBeNull();
+  clock.now += 1;
+  expect(grants.byCookie(cookie, HOST)).toBeNull();
 });
 
 test.each<[Partial<PreviewHostsOptions>, string | undefined, string | null]>([

@@ -37,6 +37,8 @@ interface Entry extends Holder {
   isOpened: boolean;
   /** Unix milliseconds. */
   expiresAt: number;
+  /** Upper limit of `expiresAt`. */
+  readonly until: number;
   /** Functions that close its requests and WebSockets. */
   readonly open: Set<() => void>;
 }
@@ -55,10 +57,19 @@ export class PreviewGrants {
     this.#now = now;
   }
 
-  /** Returns the secret of a new link, and the time until which it can be opened. */
-  add(grant: PreviewGrant): { secret: string; expiresAt: number } {
-    const expiresAt = this.#now() + LIMITS.previewLink;
-    const entry: Entry = { grant, secret: newToken(), isOpened: false, expiresAt, open: new Set(), accessEnded: () => this.#end(entry) };
+  /** Returns the secret of a new link, and the time until which it can be opened. @param from a grant that it must not outlast */
+  add(grant: PreviewGrant, from?: PreviewGrant): { secret: string; expiresAt: number } {
+    const until = from === undefined ? Number.POSITIVE_INFINITY : (this.#byGrant.get(from)?.expiresAt ?? 0);
+    const expiresAt = Math.min(until, this.#now() + LIMITS.previewLink);
+    const entry: Entry = {
+      grant,
+      secret: newToken(),
+      isOpened: false,
+      expiresAt,
+      until,
+      open: new Set(),
+      accessEnded: () => this.#end(entry),
+    };
     const ofUser = this.#byUser.get(userKey(grant)) ?? new Set();
     this.#byUser.set(userKey(grant), ofUser.add(entry));
     this.#byGrant.set(grant, entry);
@@ -73,7 +84,7 @@ export class PreviewGrants {
     const entry = this.#find(link, hostName);
     if (entry === null || entry.isOpened) return null;
     this.#bySecret.delete(link);
-    Object.assign(entry, { secret: newToken(), isOpened: true, expiresAt: this.#now() + LIMITS.previewAccess });
+    Object.assign(entry, { secret: newToken(), isOpened: true, expiresAt: Math.min(entry.until, this.#now() + LIMITS.previewAccess) });
     this.#hold(entry);
     return { grant: entry.grant, cookie: entry.secret };
   }

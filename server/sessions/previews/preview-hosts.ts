@@ -1,6 +1,7 @@
-import { createHmac, randomBytes } from "node:crypto";
+import { createHmac } from "node:crypto";
 import type { Config } from "../../core/config/environment.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import type { EncryptionKeys } from "../../core/security/encryption-keys.ts";
 
 const LOCALHOST = "localhost";
 const LABEL_LENGTH = 32;
@@ -10,17 +11,17 @@ const BELOW_LOCALHOST = new RegExp(`^[\\da-f]{${LABEL_LENGTH}}\\.${LOCALHOST}$`)
 const LOOPBACK_PAGES = ["http://localhost:*", "http://127.0.0.1:*"];
 
 export interface PreviewHostsOptions extends Pick<Config, "devMode" | "previewDomain" | "allowedOrigins"> {
+  readonly keys: Pick<EncryptionKeys, "current">;
   /** In a cluster, the ID of this gateway, which its host names reveal to the others. */
   readonly gatewayId?: string;
   readonly ownerOnly?: boolean;
 }
 
-/** Names the hosts of previews. The names cannot be guessed, and change with each start of the gateway. */
+/** Names the hosts of previews. The names cannot be guessed. They outlast a restart, so that browsers keep what an application has stored. */
 export class PreviewHosts {
   readonly #options: PreviewHostsOptions;
   /** Null if the gateway has no previews. */
   readonly #domain: string | null;
-  readonly #key = randomBytes(32);
 
   constructor(options: PreviewHostsOptions) {
     this.#options = options;
@@ -45,9 +46,10 @@ export class PreviewHosts {
    *
    * @throws GatewayError INVALID_STATE if the gateway has no previews
    */
-  originOf(sessionId: string, port: number | null, gatewayUrl: string): string {
+  async originOf(sessionId: string, port: number | null, gatewayUrl: string): Promise<string> {
     if (this.#domain === null) throw new GatewayError("INVALID_STATE", "Previews are not set up. Ask the operator to set PREVIEW_DOMAIN.");
-    const hash = createHmac("sha256", this.#key).update(`${sessionId} ${port}`).digest("hex");
+    const { value: key } = await this.#options.keys.current();
+    const hash = createHmac("sha256", key).update(`preview ${sessionId} ${port}`).digest("hex");
     const label = (prefixOf(this.#options.gatewayId ?? "") + hash).slice(0, LABEL_LENGTH);
     if (this.#domain !== LOCALHOST) return `https://${label}.${this.#domain}`;
     return new URL(`http://${label}.${LOCALHOST}:${URL.parse(gatewayUrl)?.port ?? ""}`).origin;

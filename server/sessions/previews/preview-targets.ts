@@ -22,6 +22,8 @@ export interface PreviewTargetsOptions extends Pick<ModuleContext, "now">, Pick<
 
 /** The ports and files of a session, for one request. */
 export interface PreviewTarget {
+  /** Returns the ports on which programs of the session listen. */
+  ports(): Promise<number[]>;
   /** Returns null if no program of the session listens on the port. */
   connect(port: number): Promise<Duplex | null>;
   /** @throws GatewayError see `openPreviewFile` */
@@ -67,6 +69,7 @@ export class PreviewTargets {
       closed.addEventListener("abort", () => this.#count(sessionId, -1), { once: true });
     }
     return {
+      ports: () => hosts.portsOf(sessionId),
       connect: (port) => hosts.connect(sessionId, port),
       openFile: (path) => session.workspace.restore().then(() => openPreviewFile(workspaceOf(layout, record), path, closed)),
     };

@@ -12,8 +12,8 @@ interface Needs {
 }
 
 /** Serves the ports of sessions, and the links to their previews. */
-export function previewsModule({ storage: { layout }, config, gateways, now }: ModuleContext, { parts, people }: Needs) {
-  const hosts = new PreviewHosts({ ...config, ...(gateways.isCluster && { gatewayId: gateways.id }) });
+export function previewsModule({ storage: { layout }, config, gateways, encryptionKeys, now }: ModuleContext, { parts, people }: Needs) {
+  const hosts = new PreviewHosts({ ...config, keys: encryptionKeys, ...(gateways.isCluster && { gatewayId: gateways.id }) });
   const grants = new PreviewGrants(people.access, now);
   parts.broadcaster.onRestriction((restriction) => grants.restrict(restriction));
   const ports = new PortWatcher(parts.hosts, parts.broadcaster);

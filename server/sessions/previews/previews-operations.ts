@@ -34,7 +34,7 @@ export class SessionPreviewsOperations implements rest.SessionPreviewsOperations
     if ((port === null) === (path === undefined))
       throw invalidField("/port", "must be given if and only if path is not", "Give either port or path.");
     if (path !== undefined && page !== undefined) throw invalidField("/page", "requires port");
-    const origin = hosts.originOf(sessionId, port, http.gatewayUrl);
+    const origin = await hosts.originOf(sessionId, port, http.gatewayUrl);
     if (session.record.archived) throw sessionArchived();
     if (path === undefined) await session.scope.admit(call);
     else await session.workspace.restore().then(() => openPreviewFile(workspaceOf(layout, session.record), path, http.closed));

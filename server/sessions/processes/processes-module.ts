@@ -54,7 +54,7 @@ export function processesModule({ storage, config, gate, logger, now }: ModuleCo
     },
     startInBackground: (...command) => startInBackground({ hosts, starter, service, now }, ...command),
     operations: {
-      sessionProcesses: new SessionProcessesOperations({ storage, hosts, agents, starter, service, ports: previews.ports, now }),
+      sessionProcesses: new SessionProcessesOperations({ storage, hosts, records, agents, starter, service, ports: previews.ports, now }),
     },
     messages: { processes: service },
     start: async () => reaper.start(),

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { testWith } from "../../../scripts/test/needs.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { untilAll } from "../../cluster/testing/process-states.ts";
 import { GatewayProcess } from "../../test/fixtures/gateway-process.ts";
@@ -104,4 +105,40 @@ test("the terminals of somebody who cannot see a session any longer end", async 
   await gateway.request("PATCH", `/api/v1/sessions/${sessionId}`, { token, body: { visibility: "private" } });
   const listed = async () => (await gateway.request("GET", `/api/v1/sessions/${sessionId}/processes`, { token })).json();
   await expect.poll(listed).toMatchObject({ items: [{ createdBy: "ada" }] });
+});
+
+testWith("setsid")("a detached program ends with its terminal, and with no other", async () => {
+  const gateway = await startTestGateway();
+  const client = await gateway.connect();
+  const sessionId = await client.createSession();
+  await client.join(sessionId);
+  const detach = async () => {
+    const terminal = await TestTerminal.open(gateway.url, client, sessionId);
+    return { terminal, pid: Number(await terminal.run("setsid -f sh -c 'echo $$; exec sleep 600 >&- 2>&-' | cat")) };
+  };
+  const [closed, exited, kept] = [await detach(), await detach(), await detach()];
+  await gateway.request("DELETE", `/api/v1/sessions/${sessionId}/processes/${closed.terminal.target.processId}`);
+  await exited.terminal.type("exit\r");
+  await untilAll([closed.pid, exited.pid], "ended");
+  expect(process.kill(kept.pid, 0)).toBe(true);
+});
+
+test("without a sandbox, the list names the sessions that have taken ports, to those who can see them", async () => {
+  const gateway = await startTestGateway({ withTokens: true, catalogue: new ScriptedAgents().catalogue });
+  const ada = await gateway.connect("acme~ada");
+  await ada.request({ type: "manage_members", action: "add", userId: "bob", role: "member" }, "member_list");
+  const start = async (token: string, command: string, visibility = "tenant") => {
+    const client = await gateway.connect(token);
+    const created = await gateway.request("POST", "/api/v1/sessions", { token, body: { agentType: "scripted", visibility } });
+    const { id: sessionId } = (await created.json()) as { id: string };
+    const path = `/api/v1/sessions/${sessionId}/processes`;
+    await client.join(sessionId);
+    await gateway.request("POST", path, { token, body: { command } });
+    return { sessionId, client, list: async () => (await gateway.request("GET", path, { token })).json() };
+  };
+  const serve = `${process.execPath} -e 'net.createServer().listen(0, "127.0.0.1")'`;
+  const servers = [await start("acme~ada", serve), await start("acme~ada", serve, "private"), await start("globex~eve", serve)];
+  const [shared] = await Promise.all(servers.map(({ client }) => client.next("ports.updated")));
+  const failed = await start("acme~bob", "exit 1");
+  expect(await failed.list()).toMatchObject({ takenPorts: [{ port: shared?.ports[0], sessionId: shared?.sessionId }] });
 });

@@ -31,7 +31,12 @@ async function prepared() {
     workspace: { restore: async () => {} },
   };
   const [layout, now, ignore] = [stub({ workspace: () => folder }), () => state.now, () => undefined];
-  const hosts = new PreviewHosts({ devMode: false, previewDomain: "previews.example", allowedOrigins: [] });
+  const hosts = new PreviewHosts({
+    devMode: false,
+    previewDomain: "previews.example",
+    allowedOrigins: [],
+    keys: { current: async () => ({ id: "a", value: "key" }) },
+  });
   const grants = new PreviewGrants({ hold: ignore, release: ignore }, now);
   const permissionsOf = async () => state.member.identity.permissions;
   const targets = new PreviewTargets(stub({ layout, now, apiKeys: { permissionsOf }, directory: { findFor: async () => state } }));

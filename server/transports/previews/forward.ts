@@ -15,24 +15,28 @@ import type { PreviewPage } from "./preview-pages.ts";
 
 export const UPGRADE = { connection: "Upgrade", upgrade: "websocket" };
 
+/** Returns the address to which the browser goes in place of the `Location` of a response. */
+export type Relocate = (location: string, status: number) => Promise<string>;
+
 /** Passes a request to a server, and streams the response back. Resolves with false if the server has sent no valid response. */
-export function forwardRequest(request: IncomingMessage, response: ServerResponse, grant: PreviewGrant, server: Duplex): Promise<boolean> {
-  return new Promise((resolve, reject) => {
-    const outgoing = begin(request, server, requestHeaders(request.headers, grant), () => resolve(false));
-    outgoing.once("response", (answer) => {
-      const { statusCode = 0, headers } = answer;
-      if (statusCode < 200) return resolve(false);
-      try {
-        response.writeHead(statusCode, responseHeaders(headers, grant)).flushHeaders();
-      } catch (error) {
-        return reject(error);
-      }
-      pipeStream(answer, response);
-      resolve(true);
-    });
+export async function forwardRequest(
+  request: IncomingMessage,
+  response: ServerResponse,
+  grant: PreviewGrant,
+  server: Duplex,
+  relocate: Relocate,
+): Promise<boolean> {
+  const answer = await new Promise<IncomingMessage | null>((resolve) => {
+    const outgoing = begin(request, server, requestHeaders(request.headers, grant), () => resolve(null)).once("response", resolve);
     // A server may respond without reading the body.
     request.pipe(outgoing).once("close", () => request.unpipe(outgoing).resume());
   });
+  const { statusCode = 0, headers = {} } = answer ?? {};
+  if (answer === null || statusCode < 200) return false;
+  const moved = headers.location === undefined ? {} : { location: await relocate(headers.location, statusCode) };
+  response.writeHead(statusCode, { ...responseHeaders(headers, grant), ...moved }).flushHeaders();
+  pipeStream(answer, response);
+  return true;
 }
 
 /** Passes the opening of a WebSocket to a server, and joins the connections. Resolves with false unless the server accepts it. */

@@ -66,17 +66,6 @@ test("a response directs no proxy or shared cache, and sets nothing for other pr
   });
 });
 
-test.each([
-  ["http://localhost:3000", OWN],
-  ["http://127.0.0.1:3000?a", `${OWN}?a`],
-  ["http://[::1]:3000#a", `${OWN}#a`],
-  ["http://localhost:3000/a", `${OWN}/a`],
-  ["http://localhost:30001/a", "http://localhost:30001/a"],
-  ["/login?next=http://localhost:3000/", "/login?next=http://localhost:3000/"],
-])("a redirection to %s leads to %s", (location, expected) => {
-  expect(responseHeaders({ location }, GRANT).location).toBe(expected);
-});
-
 test("a notice shows its text as text, runs nothing and is not cached", () => {
   const { headers, body } = noticePage(404, "Title", "<b>ä & <i> &");
   expect(body).toContain("&lt;b&gt;ä &amp; &lt;i&gt; &amp;");

@@ -45,17 +45,21 @@ export function requestHeaders(headers: IncomingHttpHeaders, { origin: own, port
 }
 
 /** Returns the headers of a response for the browser. */
-export function responseHeaders(headers: IncomingHttpHeaders, { origin, port, ancestors }: PreviewGrant): OutgoingHttpHeaders {
-  const { location, "set-cookie": cookies = [], "cache-control": caching, "content-security-policy": policy, ...others } = headers;
-  const local = new RegExp(`^http://(?:localhost|127\\.0\\.0\\.1|\\[::1\\]):${port}(?=[/?#]|$)`);
+export function responseHeaders(headers: IncomingHttpHeaders, { ancestors }: PreviewGrant): OutgoingHttpHeaders {
+  const { "set-cookie": cookies = [], "cache-control": caching, "content-security-policy": policy, ...others } = headers;
   return {
     ...Object.fromEntries(Object.entries(others).filter(([name]) => !OF_CONNECTION.test(name) && !NOT_RETURNED.test(name))),
-    ...(location !== undefined && { location: location.replace(local, origin) }),
     "set-cookie": cookies.filter((cookie) => !isOwnCookie(cookie)).map((cookie) => cookie.replaceAll(/;\s*domain\s*=[^;]*/gi, "")),
     "cache-control": caching === undefined ? "private" : `private, ${caching}`,
     "content-security-policy": [`frame-ancestors ${ancestors.join(" ")}`, ...(policy === undefined ? [] : [policy])].join(", "),
     "x-accel-buffering": "no",
   };
+}
+
+/** Returns the port of a URL on the server's own machine, and the rest of it; null for any other URL. */
+export function localPlace(url: string): { port: number; page: string } | null {
+  const [, port, page = ""] = /^http:\/\/(?:localhost|127\.0\.0\.1|\[::1\]):(\d+)([/?#].*)?$/.exec(url) ?? [];
+  return port === undefined ? null : { port: Number(port), page };
 }
 
 /** Returns headers without those about one connection. */

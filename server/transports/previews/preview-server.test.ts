@@ -25,6 +25,7 @@ async function listening(server: Server): Promise<number> {
 async function served() {
   const inner = createServer(async (request, response) => {
     if (request.url === "/drop") request.socket.destroy();
+    else if (request.url?.startsWith("/to/")) response.writeHead(307, { location: request.url.slice(4) }).end("moved");
     else if (request.url === "/stream") response.flushHeaders();
     else
       response
@@ -36,6 +37,7 @@ async function served() {
   );
   const innerPort = await listening(inner);
   const target = {
+    ports: async () => [3000, 4000],
     async connect(port: number) {
       if (port === BROKEN) throw new Error("An inner detail");
       return port === UNUSED ? null : connect(innerPort, "127.0.0.1");
@@ -48,7 +50,12 @@ async function served() {
     return target;
   };
   const warnings: string[] = [];
-  const hosts = new PreviewHosts({ devMode: false, previewDomain: "previews.example", allowedOrigins: [] });
+  const hosts = new PreviewHosts({
+    devMode: false,
+    previewDomain: "previews.example",
+    allowedOrigins: [],
+    keys: { current: async () => ({ id: "a", value: "key" }) },
+  });
   const grants = new PreviewGrants({ hold: () => undefined, release: () => undefined }, Date.now);
   const logger = stub({ warn: (_fields: object, message: string) => warnings.push(message) });
   const previews = new PreviewServer({ hosts, grants, targets: stub({ admit }), logger });
@@ -83,6 +90,25 @@ test("only a GET uses a link, any valid cookie opens the preview, and other host
   expect((await preview.get(`${ORIGIN}/a`)).status).toBe(400);
   expect((await preview.get("/", { host: "gateway.example" })).body).toBe("gateway");
   await expect(preview.connect("/socket", { host: "gateway.example" })).rejects.toThrow("418");
+});
+
+test("a redirect to a port of the session leads to its preview, and only a navigation gets a link", async () => {
+  const preview = await (await served()).open(3000);
+  const redirect = async (url: string, mode = "navigate", body?: string) => {
+    const answer = await preview.get(`/to/${url}`, { "sec-fetch-mode": mode }, body);
+    expect(answer.body).toBe("moved");
+    return answer.headers.location ?? "";
+  };
+  for (const host of ["localhost", "127.0.0.1", "[::1]"]) expect(await redirect(`http://${host}:3000/a?b`)).toBe(`${ORIGIN}/a?b`);
+  for (const url of ["http://localhost:30001/a", "http://localhost:3000.example.com/", "/login?next=http://localhost:3000/"])
+    expect(await redirect(url)).toBe(url);
+  const link = new URL(await redirect("http://localhost:4000/cart?a"));
+  const { headers } = await preview.get(link.pathname, { host: link.host });
+  expect([link.origin === ORIGIN, headers.location]).toEqual([false, `${link.origin}/cart?a`]);
+  const cookie = headers["set-cookie"]?.[0]?.split(";")[0] ?? "";
+  expect((await preview.get("/cart", { host: link.host, cookie })).status).toBe(201);
+  expect(await redirect("http://localhost:4000/a", "cors")).toBe(`${link.origin}/a`);
+  expect(await redirect("http://localhost:4000/a", "navigate", "sent")).toBe(`${link.origin}/a`);
 });
 
 test("a page waits for a server that does not answer, and shows no inner error", async () => {

@@ -8,8 +8,8 @@ import type { PreviewHosts } from "../../sessions/previews/preview-hosts.ts";
 import type { PreviewTarget, PreviewTargets } from "../../sessions/previews/preview-targets.ts";
 import { LINK_PATH } from "../../sessions/previews/previews-operations.ts";
 import { toProblem } from "../http/problem.ts";
-import { closeSignal, forwardRequest, forwardUpgrade, sendPage } from "./forward.ts";
-import { cookieHeader, cookieSecrets, isForeign } from "./preview-headers.ts";
+import { closeSignal, forwardRequest, forwardUpgrade, type Relocate, sendPage } from "./forward.ts";
+import { cookieHeader, cookieSecrets, isForeign, localPlace } from "./preview-headers.ts";
 import { foreignPage, movedPage, noticePage, notOpenPage, type PreviewPage, waitingPage } from "./preview-pages.ts";
 import { sendFile } from "./send-file.ts";
 
@@ -27,7 +27,7 @@ interface Exchange {
   readonly client: ServerResponse | Duplex;
   /** Undefined for an upgrade. */
   readonly sendFile?: (grant: PreviewGrant, target: PreviewTarget) => Promise<void>;
-  readonly forward: (grant: PreviewGrant, server: Duplex) => Promise<boolean>;
+  readonly forward: (grant: PreviewGrant, server: Duplex, relocate: Relocate) => Promise<boolean>;
 }
 
 /** The receiver of the requests for the hosts of previews. */
@@ -54,7 +54,7 @@ export class PreviewServer {
       request,
       client: response,
       sendFile: (grant, target) => sendFile(request, response, grant, target),
-      forward: (grant, server) => forwardRequest(request, response, grant, server),
+      forward: (grant, server, relocate) => forwardRequest(request, response, grant, server, relocate),
     });
     return true;
   }
@@ -113,6 +113,20 @@ export class PreviewServer {
     if (server === null) return waitingPage(grant.port);
     if (closed.aborted) server.destroy();
     else closed.addEventListener("abort", () => server.destroy());
-    return server.destroyed || (await forward(grant, server)) ? null : waitingPage(grant.port);
+    return server.destroyed || (await forward(grant, server, this.#relocation(request, grant, target))) ? null : waitingPage(grant.port);
+  }
+
+  /** Leads a redirect to a port of the session to the preview of that port. */
+  #relocation({ method, headers }: IncomingMessage, grant: PreviewGrant, target: PreviewTarget): Relocate {
+    const { hosts, grants } = this.#options;
+    return async (location, status) => {
+      const place = localPlace(location);
+      if (place?.port === grant.port) return grant.origin + place.page;
+      if (place === null || !(await target.ports()).includes(place.port)) return location;
+      const origin = await hosts.originOf(grant.sessionId, place.port, grant.origin);
+      // No script must read the secret of a link, and only a GET opens one.
+      const opens = headers["sec-fetch-mode"] === "navigate" && (method === "GET" || status <= 303);
+      return opens ? origin + LINK_PATH + grants.add({ ...grant, ...place, origin }, grant).secret : origin + place.page;
+    };
   }
 }

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useProcesses } from "../terminal/use-processes.ts";
+import { useProcesses } from "../gateway/use-processes.ts";
 
 /** A dot while something listens on a port of a session. */
 export function ListeningMark({ sessionId }: { sessionId: string }): JSX.Element | null {

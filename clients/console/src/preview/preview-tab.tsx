@@ -1,12 +1,12 @@
 import RotateCw from "lucide/dist/esm/icons/rotate-cw.mjs";
 import type { JSX } from "preact";
 import { useMemo, useRef, useState } from "preact/hooks";
+import { useProcesses } from "../gateway/use-processes.ts";
 import { type PreviewPlace, placeOfInput, placeOfQuery, previewQuery } from "../page/preview-place.ts";
 import { useReloads } from "../page/reloading.ts";
 import { addressOf, open } from "../page/router.ts";
 import type { TabProps } from "../page/tab-props.ts";
 import { ProcessNotices } from "../terminal/process-notices.tsx";
-import { useProcesses } from "../terminal/use-processes.ts";
 import { IconButton } from "../ui/button.tsx";
 import { Failure } from "../ui/failure.tsx";
 import { Drawing, Icon } from "../ui/icon.tsx";

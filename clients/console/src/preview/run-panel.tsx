@@ -4,6 +4,7 @@ import { useRef, useState } from "preact/hooks";
 import type { Session, SessionProcess } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import { rest } from "../gateway/rest.ts";
+import { sessions } from "../gateway/sessions.ts";
 import { askAgent } from "../review/ask-agent.ts";
 import { Button } from "../ui/button.tsx";
 import { Checkbox, Problem, useAction } from "../ui/form.tsx";
@@ -88,6 +89,7 @@ export function RunPanel({ session, processes, isListening, revision }: RunPanel
           </Checkbox>
         )}
         <RunState sessionId={sessionId} command={known} process={last} isListening={isListening} />
+        {last !== undefined && !isListening && <TakenPorts sessionId={sessionId} revision={`${last.id} ${last.exitCode}`} />}
         <Problem message={problem} />
         {problem !== null && processes.length > 0 && <Link to={{ page: "terminal", sessionId }}>Show the terminals</Link>}
       </form>
@@ -104,6 +106,23 @@ export function RunPanel({ session, processes, isListening, revision }: RunPanel
         />
       )}
     </div>
+  );
+}
+
+/** Names the other sessions that listen on the same machine, one of which may have the port of the command. */
+function TakenPorts({ sessionId, revision }: { sessionId: string; revision: string }): JSX.Element | null {
+  const { value } = useLoaded(async () => (await rest.sessionProcesses.list({ sessionId })).body.takenPorts ?? null, [revision]);
+  if (value === null) return null;
+  return (
+    <p class="soft">
+      {value.map(({ port, sessionId: other }) => (
+        <span key={port}>
+          Port {port} is taken by{" "}
+          <Link to={{ page: "preview", sessionId: other }}>{sessions.value?.get(other)?.session.name ?? "another session"}</Link>.{" "}
+        </span>
+      ))}
+      If your command needs such a port, stop the server there, or choose another port.
+    </p>
   );
 }
 

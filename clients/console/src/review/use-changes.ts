@@ -114,7 +114,7 @@ export function useChanges(session: Session, view: SessionView, scope: Scope, ig
   const [reloads, reload] = useReloads(loaded.problem !== null);
   const known = useRef<Review | null>(null);
   const running = useRef<Promise<unknown>>(Promise.resolve());
-  useOtherWriters(sessionId, reload);
+  useOtherWriters(sessionId, visit !== null, reload);
   const turns = `${view.turns.length} ${view.activeTurn === null}`;
   const moves = branchOf(sessionId).moves.value;
   const events = [

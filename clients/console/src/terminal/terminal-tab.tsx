@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { Session, SessionProcess } from "#sdk";
 import { mayChange } from "../gateway/may-change.ts";
 import { rest } from "../gateway/rest.ts";
+import { useProcesses } from "../gateway/use-processes.ts";
 import { attempt } from "../page/problems.ts";
 import { route } from "../page/router.ts";
 import { Button, IconButton } from "../ui/button.tsx";
@@ -10,7 +11,6 @@ import { Failure } from "../ui/failure.tsx";
 import { Icon } from "../ui/icon.tsx";
 import { ProcessNotices } from "./process-notices.tsx";
 import { TerminalView } from "./terminal-view.tsx";
-import { useProcesses } from "./use-processes.ts";
 
 /** The terminal that was shown last, by session. It outlasts a reload. */
 const shownKey = (sessionId: string) => `console.terminal ${sessionId}`;

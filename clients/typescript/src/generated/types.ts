@@ -9566,6 +9566,11 @@ export interface SessionProcessList {
   items: SessionProcess[];
   /** Ports on which programs of the session listen, as in `ports.updated`. Absent if there are none. */
   ports?: TcpPort[];
+  /**
+   * Ports that the session cannot use, because other sessions that the caller can see listen on them. Only sessions without their own
+   * network share ports. Absent if there are none, and unless one of the processes has a `command`.
+   */
+  takenPorts?: TakenPort[];
 }
 
 /** The pull request of a session. GitLab calls it a merge request. */
@@ -10422,6 +10427,12 @@ export interface SummaryDraft {
   source: "agent" | "plain";
   /** Present if the agent could not be asked, or has failed. Absent for an agent that cannot draft. */
   problem?: DraftProblem;
+}
+
+/** A port on which another session listens. */
+export interface TakenPort {
+  port: TcpPort;
+  sessionId: SessionId;
 }
 
 /** The end of a gateway, after which others have taken over what it owned. */

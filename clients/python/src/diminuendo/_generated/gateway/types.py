@@ -10861,6 +10861,13 @@ class SessionPreview(TypedDict):
     """Time until which the link can be opened."""
 
 
+class TakenPort(TypedDict):
+    """A port on which another session listens."""
+
+    port: TcpPort
+    sessionId: SessionId
+
+
 class SessionProcessList(TypedDict):
     """The processes of a session."""
 
@@ -10868,6 +10875,10 @@ class SessionProcessList(TypedDict):
     """At most `sessionProcesses` processes, oldest first."""
     ports: NotRequired[list[TcpPort]]
     """Ports on which programs of the session listen, as in `ports.updated`. Absent if there are none."""
+    takenPorts: NotRequired[list[TakenPort]]
+    """Ports that the session cannot use, because other sessions that the caller can see listen on them. Only sessions without their own
+    network share ports. Absent if there are none, and unless one of the processes has a `command`.
+    """
 
 
 class SessionSize(TypedDict):

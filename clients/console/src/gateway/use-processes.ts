@@ -1,8 +1,8 @@
 import { useEffect, useState } from "preact/hooks";
 import type { SessionProcess } from "#sdk";
-import { client } from "../gateway/client.ts";
-import { rest } from "../gateway/rest.ts";
 import { useReloads } from "../page/reloading.ts";
+import { client } from "./client.ts";
+import { rest } from "./rest.ts";
 
 interface Processes {
   /** Null until they are loaded. */
@@ -13,12 +13,13 @@ interface Processes {
   readonly reload: () => void;
 }
 
-/** Follows the processes and ports of a session that is joined. */
-export function useProcesses(sessionId: string): Processes {
+/** Follows the processes and ports of a session that is joined. @param isWanted false to load nothing */
+export function useProcesses(sessionId: string, isWanted = true): Processes {
   const [state, setState] = useState<Omit<Processes, "reload" | "ports">>({ processes: null, failure: null });
   const [ports, setPorts] = useState<readonly number[]>([]);
   const [attempt, reload] = useReloads(state.failure !== null);
   useEffect(() => {
+    if (!isWanted) return;
     let [isOutdated, arePortsOutdated] = [false, false];
     rest.sessionProcesses.list({ sessionId }).then(
       ({ body }) => {
@@ -44,6 +45,6 @@ export function useProcesses(sessionId: string): Processes {
       [isOutdated, arePortsOutdated] = [true, true];
       for (const stop of stops) stop();
     };
-  }, [sessionId, attempt]);
+  }, [sessionId, attempt, isWanted]);
   return { ...state, ports, reload };
 }
