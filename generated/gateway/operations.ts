@@ -5059,7 +5059,8 @@ export interface AgentsOperations<Call> {
   /**
    * Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its price is removed if the caller has `billing:write`, and
    * otherwise applies to the next agent of that type. Its sessions stay readable, and their next turns fail with `AGENT_NOT_FOUND`.
-   * Fails with `CONFLICT` for a built-in agent or one of the operator, and while projects, automations or integrations name it.
+   * Fails with `CONFLICT` for a built-in agent or one of the operator, and while a project, automation, integration, room or automatic
+   * review uses it.
    */
   readonly delete: (input: AgentsDeleteInput, call: Call) => Promise<AgentsDeleteResult>;
 }

@@ -146,6 +146,8 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
     },
     jobs: [watchJob(watching), searchJob(watching)],
     auditNames: [{ prefix: "repositories/", table: "repositories", id: "id", name: "name" }],
+    dependents: async (tenantId) =>
+      (await store.all(tenantId)).map(({ name, autoReview }) => ({ kind: "repository", name, needs: { agent: [autoReview?.agentType] } })),
     onMemberRemoval: async (_tenantId, userId) => [deleteRulesOf(userId)],
     sweep: (tenantIds) => removal.sweepStore(tenantIds),
     sweepFolder: (tenantIds) => removal.sweepFolder(tenantIds),

@@ -65,7 +65,7 @@ test("comments on lines survive a reload and a change of the file, and go with t
   await button("Send").tap();
   await page.locator(".comment-chips").waitFor({ state: "detached" });
   expect(await page.locator(".prompt").textContent()).toContain(
-    "cart.js:30-31 const unchanged29 = 0;\nsum += price * quantity;Default to 1.cart.js:31 (removed line) sum += price;Keep this.",
+    "cart.js:31 (removed line) sum += price;Keep this.cart.js:31-32 const unchanged29 = 0;\nsum += price * quantity;Default to 1.",
   );
   expect(complaints).toEqual([]);
 });

@@ -10,6 +10,8 @@ const READ_PERMISSIONS: Readonly<Record<Dependent["kind"], Permission>> = {
   automation: "automation:read",
   integration: "config:read",
   project: "project:read",
+  repository: "session:read",
+  room: "room:read",
 };
 
 /** Checks that nothing needs a resource which the caller deletes. @throws GatewayError CONFLICT, which names what the caller may read */
@@ -22,7 +24,7 @@ export async function checkUnused(
   const all = await Promise.all(modules.map(async (module) => (await module.dependents?.(membership.tenantId)) ?? []));
   const users = all.flat().filter(({ needs }) => needs[kind]?.some((needed) => needed?.toLowerCase() === id.toLowerCase()));
   if (users.length === 0) return;
-  const named = users.filter((user) => membership.may(READ_PERMISSIONS[user.kind])).slice(0, MAX_NAMED);
+  const named = users.filter((user) => user.name !== null && membership.may(READ_PERMISSIONS[user.kind])).slice(0, MAX_NAMED);
   const others = users.length - named.length;
   const names = [
     ...named.map((user) => `the ${user.kind} "${user.name}"`),

@@ -106,8 +106,9 @@ export interface NamedModule extends Omit<Module, "operations" | "messages"> {
 
 /** A resource that fails without others. */
 export interface Dependent {
-  readonly kind: "automation" | "integration" | "project";
-  readonly name: string;
+  readonly kind: "automation" | "integration" | "project" | "repository" | "room";
+  /** Null if it is private. */
+  readonly name: string | null;
   /** IDs of the needed resources, by kind. */
   readonly needs: Partial<Record<"agent" | "project" | "repository", readonly (string | undefined)[]>>;
 }

@@ -103,6 +103,21 @@ test("with `test`, the working key stays until the new one has passed", async ()
   expect([(await write("another-key")).status, await usedKey()]).toEqual([200, "Bearer another-key"]);
 });
 
+test("an agent in use is not deleted, and the error names its users, except for a private room", async () => {
+  const { call } = restOf(await startTestGateway());
+  const agentType = "mine";
+  await call("PUT", "/agents/mine", { api: "openai", url: (await answering("Hi")).url, model: "m" });
+  await call("POST", "/projects", { name: "Shop", agentType });
+  for (const visibility of ["tenant", "private"]) {
+    const room = { id: visibility, name: visibility, visibility, events: [{ name: "message" }] };
+    expect((await call("POST", "/rooms", { ...room, agents: [{ agentType, events: ["message"], answerEvent: "message" }] })).status).toBe(
+      201,
+    );
+  }
+  const detail = 'The agent is used by the project "Shop", the room "tenant", and 1 other resource. Change or delete them first.';
+  expect(await call("DELETE", "/agents/mine")).toMatchObject({ status: 409, body: { detail } });
+});
+
 test("the report of an export names the agents that its archive lacks", async () => {
   const gateway = await startTestGateway({ withTokens: true, env: LOOPBACK });
   const { url } = await answering("Hi");

@@ -1,9 +1,10 @@
 import { chmod, mkdir, readdir, readFile, readlink, stat, symlink } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { Automation, DurableEvent, Session } from "../../../generated/gateway/types.ts";
 import type { TestGateway } from "../../test/fixtures/test-gateway.ts";
 import { formOf, skillText } from "../skills/testing/skill-uploads.ts";
+import { projects } from "./parts/projects.ts";
 import { entriesOf, sha256 } from "./testing/archives.ts";
 import { started, write } from "./testing/round-trips.ts";
 import { countsOf, TransferClient } from "./testing/transfer-client.ts";
@@ -161,4 +162,15 @@ test("a session keeps its ID only if no tenant has or had it, and links to its m
   const url = start?.attachments?.[0]?.url ?? "";
   expect(url).toContain(restored);
   expect(await (await ada.fetch("GET", url.replace("/api/v1/", ""))).text()).toHaveLength(70_000);
+});
+
+test("an automation whose project is missing is imported paused, and the report names it", async () => {
+  const { ada } = await started();
+  const { id: projectId } = await ada.call<{ id: string }>("POST", "projects", { name: "Shop" });
+  await ada.call("POST", "automations", { name: "Yearly", projectId, prompt: "Report" });
+  const there = await started();
+  vi.spyOn(projects, "export").mockResolvedValueOnce([]);
+  const { problems } = await there.ada.import((await ada.export()).archive);
+  expect(problems).toMatchObject([{ message: expect.stringContaining('"Yearly" is paused. This tenant does not have its project.') }]);
+  expect(await there.ada.items("automations")).toMatchObject([{ state: "paused" }]);
 });

@@ -15,19 +15,21 @@ interface Removal {
   readonly userId?: string;
 }
 
+/** Returns the rooms that a tenant has stored. */
+export async function roomsOf(store: ConfigStore, tenantId: string): Promise<{ id: string; record: RoomRecord; version: number }[]> {
+  if (!(await store.mayHaveEntries())) return [];
+  const { entries } = await (await store.tenant(tenantId)).contents(roomsNamespace(tenantId));
+  // Other programs can write to the store.
+  return entries.flatMap(({ key, value, version }) =>
+    isRecord(value) ? { id: key, record: value as unknown as RoomRecord, version } : [],
+  );
+}
+
 /**
  * Takes removed members out of rooms, so that they do not regain the private ones by joining again. Rooms are not in the registry, so a job
  * does it. Each start repeats the job for all former members, because earlier versions have left them in their rooms.
  */
 export function leaverRooms({ storage, now }: Pick<ModuleContext, "storage" | "now">, store: ConfigStore) {
-  const roomsOf = async (tenantId: string) => {
-    if (!(await store.mayHaveEntries())) return [];
-    const { entries } = await (await store.tenant(tenantId)).contents(roomsNamespace(tenantId));
-    // Other programs can write to the store.
-    return entries.flatMap(({ key, value, version }) =>
-      isRecord(value) ? { id: key, record: value as unknown as RoomRecord, version } : [],
-    );
-  };
   const job: JobDefinition<Removal> = {
     type: "member.leave_rooms",
     timeLimit: 600_000,
@@ -35,7 +37,7 @@ export function leaverRooms({ storage, now }: Pick<ModuleContext, "storage" | "n
     run: ({ userId }, { tenantId, signal }) =>
       retryOnConflict(async () => {
         const leavers = new Set(userId === undefined ? await formerMembers(storage, tenantId) : [userId]);
-        for (const { id, record, version } of await roomsOf(tenantId)) {
+        for (const { id, record, version } of await roomsOf(store, tenantId)) {
           if (!admitted(record).some((one) => leavers.has(one))) continue;
           signal.throwIfAborted();
           const changed = { ...without(record, leavers), updatedAt: isoTime(now()) };
@@ -46,7 +48,7 @@ export function leaverRooms({ storage, now }: Pick<ModuleContext, "storage" | "n
   return {
     jobs: [job],
     holdingsOf: async (tenantId, userId) =>
-      (await roomsOf(tenantId)).flatMap(({ id, record }): Holding[] => [
+      (await roomsOf(store, tenantId)).flatMap(({ id, record }): Holding[] => [
         ...(record.visibility === "private" && admitted(record).includes(userId)
           ? [{ kind: "privateRoom", id, outcome: "kept" } as const]
           : []),

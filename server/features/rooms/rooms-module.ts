@@ -10,7 +10,7 @@ import type { Settings } from "../settings/settings-module.ts";
 import { AgentStore } from "./agents/agent-store.ts";
 import { answerJob } from "./agents/answer-job.ts";
 import { RoomAgents } from "./agents/room-agents.ts";
-import { leaverRooms } from "./leaver-rooms.ts";
+import { leaverRooms, roomsOf } from "./leaver-rooms.ts";
 import { RoomDirectory, type SharedRooms } from "./room-directory.ts";
 import { RoomsOperations } from "./rooms-operations.ts";
 import { RoomsService } from "./rooms-service.ts";
@@ -67,6 +67,12 @@ export function roomsModule(context: ModuleContext, needs: Needs) {
     messages: { rooms: new RoomsService(rooms, access) },
     jobs: [answering, ...leavers.jobs],
     holdingsOf: async (...member) => ((await members.current(...member)) === null ? [] : leavers.holdingsOf(...member)),
+    dependents: async (tenantId) =>
+      (await roomsOf(configStore, tenantId)).map(({ record: { name, visibility, agents = [] } }) => ({
+        kind: "room",
+        name: visibility === "private" ? null : name,
+        needs: { agent: agents.map(({ agentType }) => agentType) },
+      })),
     purge: { name: "rooms", run: (tenantId) => rooms.purge(tenantId) },
     sweep: (tenantIds) => rooms.sweep(tenantIds),
     closeTenant: (tenantId) => rooms.stop(tenantId),

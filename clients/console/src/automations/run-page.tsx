@@ -99,10 +99,16 @@ function Steps({ run, onChanged }: { run: RecordedRun; onChanged: () => void }):
       </section>
     );
   }
+  const isQuoted = (answer: string) => steps.some(({ status, question }) => status === "waiting" && question?.includes(answer));
   return (
     <ol class="run-steps" aria-label="Steps">
-      {steps.map((step) => (
-        <StepItem key={step.name} step={step} runId={runId} onChanged={onChanged} />
+      {steps.map(({ answer, ...step }) => (
+        <StepItem
+          key={step.name}
+          step={answer === undefined || isQuoted(answer) ? step : { ...step, answer }}
+          runId={runId}
+          onChanged={onChanged}
+        />
       ))}
     </ol>
   );

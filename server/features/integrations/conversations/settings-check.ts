@@ -10,6 +10,7 @@ import type { MemberDirectory } from "../../../identity/people/members/member-di
 
 export interface SettingsCheckOptions extends Pick<ModuleContext, "storage" | "platform"> {
   readonly catalogues: Catalogues;
+  readonly hasProject: (tenantId: string, projectId: string) => Promise<boolean>;
   readonly members: Pick<MemberDirectory, "read" | "membership">;
 }
 
@@ -22,12 +23,13 @@ export class SettingsCheck {
   }
 
   /**
-   * Checks the agent and the member for whom strangers act. Nobody can lend permissions that they lack.
+   * Checks the agent, the project and the member for whom strangers act. Nobody can lend permissions that they lack.
    *
    * @throws GatewayError INVALID_MESSAGE, FORBIDDEN
    */
-  async check({ agentType, strangers }: IntegrationSettings, caller: Membership): Promise<void> {
-    const { catalogues, members } = this.#options;
+  async check({ agentType, projectId, strangers }: IntegrationSettings, caller: Membership): Promise<void> {
+    const { catalogues, hasProject, members } = this.#options;
+    if (projectId !== undefined && !(await hasProject(caller.tenantId, projectId))) throw invalidField("/projectId", "must name a project");
     if (agentType !== undefined) {
       try {
         (await catalogues.of(caller.tenantId, agentType)).check(agentType);

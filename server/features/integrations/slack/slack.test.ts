@@ -1,7 +1,9 @@
-import { createHmac } from "node:crypto";
-import { expect, test } from "vitest";
+import { createHmac, randomUUID } from "node:crypto";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { ScriptedAgents } from "../../../agents/testing/scripted-agents.ts";
+import { stub } from "../../../core/request/testing/access-checks.ts";
 import { changeRows, readRows, registryPath } from "../../../test/fixtures/disk-state.ts";
+import { TenantConfiguration } from "../../settings/tenant-configuration.ts";
 import { buttonsOf, isOpenRequest, MockSlack, shownText } from "./testing/mock-slack.ts";
 import { ADA, answered, connectSlack, sessionsOf, startWithSlack } from "./testing/slack-gateway.ts";
 
@@ -198,4 +200,21 @@ test.each([1, 0])("a direct message can become private, and shows nothing after 
   const { seq } = await ada.runTurn(sessionId, "afterwards");
   await expect.poll(() => readRows(registry, `SELECT 1 FROM conversations WHERE shown_seq >= ${seq}`)).toHaveLength(1);
   expect(slack.answersIn(message).map(shownText).join()).not.toContain("afterwards");
+});
+
+test("a connection needs its project: when it is saved, when the project is deleted, and when a thread begins", async () => {
+  const { gateway, slack } = await startWithSlack();
+  const missing = randomUUID();
+  expect(await (await connectSlack(gateway, slack, { projectId: missing })).json()).toMatchObject({ details: [{ path: "/projectId" }] });
+  const created = await gateway.request("POST", "/api/v1/projects", { token: ADA, body: { name: "Shop" } });
+  const { id: projectId } = (await created.json()) as { id: string };
+  await connectSlack(gateway, slack, { projectId });
+  const deletion = await gateway.request("DELETE", `/api/v1/projects/${projectId}`, { token: ADA });
+  expect(await deletion.json()).toMatchObject({ detail: expect.stringContaining('the integration "slack"') });
+  // Earlier versions have deleted such projects.
+  const lookUp = vi.spyOn(TenantConfiguration.prototype, "read").mockResolvedValue(stub({ entry: null }));
+  onTestFinished(() => lookUp.mockRestore());
+  await slack.say("UADA", "C1", "<@UBOT> hello");
+  await slack.changes.until(() => JSON.stringify(slack.calls).includes("The project of the integration does not exist") || null);
+  expect(await sessionsOf(gateway)).toEqual([]);
 });

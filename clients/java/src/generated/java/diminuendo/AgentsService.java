@@ -75,7 +75,8 @@ public final class AgentsService {
   /**
    * Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its price is removed if the caller has {@code billing:write}, and
    * otherwise applies to the next agent of that type. Its sessions stay readable, and their next turns fail with {@code AGENT_NOT_FOUND}.
-   * Fails with {@code CONFLICT} for a built-in agent or one of the operator, and while projects, automations or integrations name it.
+   * Fails with {@code CONFLICT} for a built-in agent or one of the operator, and while a project, automation, integration, room or automatic
+   * review uses it.
    * <p><code>DELETE /api/v1/agents/{agentType}</code>. Requires {@code credential:manage}.
    */
   public void delete(String agentType, CallOption... options) {

@@ -7428,7 +7428,8 @@ class AgentsOperations:
     ) -> None:
         """Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its price is removed if the caller has `billing:write`, and
         otherwise applies to the next agent of that type. Its sessions stay readable, and their next turns fail with `AGENT_NOT_FOUND`.
-        Fails with `CONFLICT` for a built-in agent or one of the operator, and while projects, automations or integrations name it.
+        Fails with `CONFLICT` for a built-in agent or one of the operator, and while a project, automation, integration, room or automatic
+        review uses it.
 
         `DELETE /api/v1/agents/{agentType}`. Requires `credential:manage`.
 
