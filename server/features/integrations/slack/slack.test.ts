@@ -215,6 +215,6 @@ test("a connection needs its project: when it is saved, when the project is dele
   const lookUp = vi.spyOn(TenantConfiguration.prototype, "read").mockResolvedValue(stub({ entry: null }));
   onTestFinished(() => lookUp.mockRestore());
   await slack.say("UADA", "C1", "<@UBOT> hello");
-  await slack.changes.until(() => JSON.stringify(slack.calls).includes("The project of the integration does not exist") || null);
+  await slack.changes.until(() => slack.notices.some(({ text }) => text.includes("The project of the integration does not exist")));
   expect(await sessionsOf(gateway)).toEqual([]);
 });
