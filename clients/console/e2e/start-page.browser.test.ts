@@ -78,6 +78,8 @@ test("a phone shows all sessions that need the person at once, also a failed one
   await failed.waitFor();
   const [last, form] = await Promise.all([page.locator(".waiting").nth(4).boundingBox(), page.locator(".new-task").boundingBox()]);
   expect((last?.y ?? 720) + (last?.height ?? 0)).toBeLessThan(form?.y ?? 0);
+  expect(await page.getByRole("link", { name: "Failing" }).count()).toBe(1);
+  expect(720 - (form?.y ?? 0)).toBeLessThan(125);
   await failed.click();
   await page.getByText("The disk is full.").waitFor();
   expect(await findingsInBothThemes(page)).toEqual([]);

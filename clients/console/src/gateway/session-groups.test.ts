@@ -102,3 +102,9 @@ test("of the idle runs of each automation, all but the latest are earlier ones",
   ]);
   expect([...earlierRuns]).toEqual(["old"]);
 });
+
+test("a failed session needs only its creator, after those that wait", () => {
+  const failed = (name: string, createdBy: string) => entry(name, {}, { status: "error", createdBy });
+  const { needsYou, recent } = groupSessions([failed("own", "ada"), failed("other", "bob"), entry("asking", asked(10))], "ada");
+  expect([names(needsYou), names(recent)]).toEqual([["asking", "own"], ["other"]]);
+});

@@ -17,7 +17,7 @@ export interface RepositoryGroup {
 }
 
 export interface SessionGroups {
-  /** Sessions whose agents wait for a person, the one that waits longest first. */
+  /** Sessions whose agents wait for a person, the one that waits longest first. Then the person's own failed ones. */
   readonly needsYou: readonly SessionActivity[];
   /** Sessions that continue by themselves: with a turn, work in the background, a review, or a pause that ends at a known time. */
   readonly working: readonly SessionActivity[];
@@ -37,14 +37,20 @@ export interface SessionGroups {
 }
 
 /** Sorts sessions into the groups of the list. A reviewer is listed only while it waits for a person. Pure. */
-export function groupSessions(entries: readonly SessionActivity[]): SessionGroups {
+export function groupSessions(entries: readonly SessionActivity[], userId?: string): SessionGroups {
   const shown = entries.filter(({ session }) => !session.archived && !isReviewer(session));
   const isWaiting = (entry: SessionActivity) => needsPerson(trueStatus(entry));
   const isWorking = (entry: SessionActivity) => !isWaiting(entry) && !isAtRest(trueStatus(entry));
   const working = shown.filter(isWorking).sort((one, other) => startedAt(other) - startedAt(one) || byId(one, other));
-  const recent = shown.filter((entry) => !isWaiting(entry) && !isWorking(entry)).sort(byChange);
+  const atRest = shown.filter((entry) => !isWaiting(entry) && !isWorking(entry)).sort(byChange);
   const rivals = Map.groupBy(shown, ({ session }) => session.attemptOf ?? session);
   const attempts = new Set([...rivals.values()].flatMap((same) => (same.length > 1 ? same.map(({ session }) => session.id) : [])));
+  const runs = Map.groupBy(atRest, ({ session }) => automationOf(session) ?? session);
+  const earlierRuns = new Set([...runs.values()].flatMap((same) => same.slice(1).map(({ session }) => session.id)));
+  // A later run or a rival may have done the work.
+  const isOwn = ({ id, createdBy }: Session) => createdBy === userId && !earlierRuns.has(id) && !attempts.has(id);
+  const failed = atRest.filter((entry) => trueStatus(entry).kind === "failed" && isOwn(entry.session));
+  const recent = atRest.filter((entry) => !failed.includes(entry));
   const origins = new Map(shown.map(({ session }) => [session.id, session.attemptOf]));
   // An attempt can have its own attempts.
   const rootOf = (id = ""): string => (attempts.has(id) ? rootOf(origins.get(id)) : id);
@@ -53,12 +59,12 @@ export function groupSessions(entries: readonly SessionActivity[]): SessionGroup
     [...families.values()].flatMap((family) => family.sort((one, other) => byCreation(other, one))),
     groupKey,
   );
-  const runs = Map.groupBy(recent, ({ session }) => automationOf(session) ?? session);
   const newestFirst = shown.toSorted(byCreation);
   return {
     needsYou: entries
       .filter((entry) => !entry.session.archived && isWaiting(entry))
-      .sort((one, other) => askedAt(one) - askedAt(other) || byId(one, other)),
+      .sort((one, other) => askedAt(one) - askedAt(other) || byId(one, other))
+      .concat(failed),
     working,
     recent,
     byRepository: [...Map.groupBy(newestFirst, groupKey)].flatMap(([key, [newest]]) => {
@@ -66,16 +72,9 @@ export function groupSessions(entries: readonly SessionActivity[]): SessionGroup
       return members === undefined || newest === undefined ? [] : [{ place: sessionPlace(newest.session), entries: members }];
     }),
     attempts,
-    earlierRuns: new Set([...runs.values()].flatMap((same) => same.slice(1).map(({ session }) => session.id))),
+    earlierRuns,
     archived: entries.filter(({ session }) => session.archived && !isReviewer(session)).sort(byChange),
   };
-}
-
-/** Returns the sessions of a person whose last turn has failed, without earlier runs of automations. Pure. */
-export function failedSessions({ recent, earlierRuns }: SessionGroups, userId: string | undefined): SessionActivity[] {
-  return recent.filter(
-    (entry) => trueStatus(entry).kind === "failed" && entry.session.createdBy === userId && !earlierRuns.has(entry.session.id),
-  );
 }
 
 /** Returns the repository of a session, or the folder of the editor that has opened it; null if it has neither. Pure. */

@@ -4,7 +4,7 @@ import { idle } from "#sdk/gateway/activity-watch";
 import { isReviewer } from "../../../shared/review-terms.ts";
 import { oncePerFrame } from "../page/frames.ts";
 import { discardFiles } from "./attachments.ts";
-import { client, hasLostAccess } from "./client.ts";
+import { client, hasLostAccess, identity } from "./client.ts";
 import { automationOf, groupSessions } from "./session-groups.ts";
 import { type SessionPage, SessionPages } from "./session-pages.ts";
 
@@ -38,7 +38,7 @@ export function pauseOf(sessionId: string): SessionActivity["pause"] {
 }
 
 /** The sessions of the list, in its groups. */
-export const groups = computed(() => groupSessions([...(sessions.value?.values() ?? [])]));
+export const groups = computed(() => groupSessions([...(sessions.value?.values() ?? [])], identity.value?.userId));
 
 /** Reads a page of sessions. Uses REST, because on the WebSocket it would queue behind a message that waits for a takeover. */
 export async function listSessions(filter: Parameters<RestClient["sessions"]["list"]>[0]): Promise<SessionPage> {

@@ -17,7 +17,6 @@ import { chosenMcpNames, chosenMcpServers, usesMcp } from "../gateway/mcp-server
 import { connected } from "../gateway/reconnection.ts";
 import { chosenProject } from "../gateway/repositories.ts";
 import { runTurn } from "../gateway/run-turn.ts";
-import { failedSessions } from "../gateway/session-groups.ts";
 import { groups, sessions } from "../gateway/sessions.ts";
 import type { StartLanding } from "../landings/task-landing.tsx";
 import { draftOf } from "../page/drafts.ts";
@@ -86,7 +85,7 @@ export function Home(): JSX.Element {
 /** Everything besides the form. A part renders a `Skeleton` while it loads, which hides the parts after it, so that none of them moves. */
 function Overview({ isNew, showsSetup }: { isNew: boolean; showsSetup: boolean }): JSX.Element {
   const [search, setSearch] = useState("");
-  const needsYou = [...groups.value.needsYou, ...failedSessions(groups.value, identity.value?.userId)];
+  const { needsYou } = groups.value;
   const waiting = needsYou.length + decisions.value.length;
   const isFolded = !isWide.value || waiting > MAX_OPEN_CARDS;
   const mayStart = may("session:create") && agents.value !== null;
@@ -124,6 +123,7 @@ function Overview({ isNew, showsSetup }: { isNew: boolean; showsSetup: boolean }
 function NewTask({ lands, onLands }: { lands: boolean; onLands: (lands: boolean) => void }): JSX.Element {
   useCurrentLimits([...(sessions.value?.values() ?? [])].filter(({ pause }) => pause).length);
   const chosen = chosenAgent();
+  const [isUsed, setUsed] = useState(draftOf(DRAFT).peek() !== "");
   const [isPrivate, setPrivate] = useState(false);
   const [isComparing, setComparing] = useState(false);
   const optionsOf = async (prompt: string): Promise<TaskOptions> => {
@@ -175,7 +175,7 @@ function NewTask({ lands, onLands }: { lands: boolean; onLands: (lands: boolean)
     .join(" · ");
   return (
     <>
-      <div class="new-task">
+      <div class={isUsed ? "new-task" : "new-task is-unused"} onFocusIn={() => setUsed(true)}>
         <div class="task-card">
           <Composer
             draft={DRAFT}

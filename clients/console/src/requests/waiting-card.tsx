@@ -21,7 +21,7 @@ export function WaitingCard({ entry, isFolded = false }: { entry: SessionActivit
   const { session, pendingRequests, pendingCount } = entry;
   const [request] = pendingRequests;
   const { kind, text: status } = trueStatus(entry);
-  const frame = { title: session.name, to: firstPage(session), status, isFolded };
+  const frame = { title: session.name, to: firstPage(session), status: kind === "failed" ? "has failed" : status, isFolded };
   if (request !== undefined) return <Card key={request.requestId} frame={frame} request={request} more={pendingCount - 1} />;
   return (
     <WaitingFrame {...frame} since={Date.parse(session.updatedAt)}>

@@ -1,7 +1,8 @@
 import type { ComponentChildren, JSX, Ref } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { now } from "../page/clock.ts";
 import { ago } from "../page/format.ts";
+import { isWide } from "../page/layout.ts";
 import type { Route } from "../page/routes.ts";
 import { Button } from "../ui/button.tsx";
 import { Icon } from "../ui/icon.tsx";
@@ -23,6 +24,8 @@ export interface WaitingFrameProps {
 /** The card of something that needs the person. */
 export function WaitingFrame({ title, to, status, since, isFolded, card = null, children }: WaitingFrameProps): JSX.Element {
   const [isOpen, setOpen] = useState(!isFolded);
+  // A further card must not fold one that the person is answering.
+  useEffect(() => setOpen(!isFolded), [isWide.value]);
   return (
     <article ref={card} class={isOpen ? "waiting" : "waiting is-folded"}>
       <header>

@@ -91,7 +91,7 @@ function SkillList({ scope }: { scope: SkillScope }): JSX.Element {
           />
         )}
       </ListSection>
-      <Problem message={problem} />
+      <Problem class="padded" message={problem} />
       {deleted !== null && (
         <ConfirmDialog
           title={`Delete “${deleted.name}”?`}
