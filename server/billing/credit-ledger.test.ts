@@ -239,7 +239,7 @@ test.each([
   expect((refusal as Error).message).toMatch("tenant" in budget ? /^The tenant's budget/ : /^The member's budget/);
   expect(refusal).toMatchObject({ code: "BUDGET_EXCEEDED", data: { retryAfterMs: remaining } });
   expect((refusal as Error).message).toContain(
-    `of 11 credits a ${period} does not cover the turn. The next ${period} begins at 2027-01-01T00:00Z.`,
+    `of 11 credits a ${period} does not cover the turn. The next ${period} begins on 2027-01-01, at 00:00 UTC.`,
   );
   later(remaining - 1);
   await expect(reserve()).rejects.toMatchObject({ code: "BUDGET_EXCEEDED" });

@@ -219,8 +219,8 @@ export class CreditLedger {
         ]);
       }
       const whose = userId === "" ? "The tenant's budget" : "The member's budget";
-      const until = `${new Date(endsAt).toISOString().slice(0, 16)}Z`;
-      const message = `${whose} of ${fromMicros(hard)} credits a ${period} does not cover ${purpose}. The next ${period} begins at ${until}. An owner or billing administrator can raise the limit.`;
+      const until = new Date(endsAt).toISOString().slice(0, 10);
+      const message = `${whose} of ${fromMicros(hard)} credits a ${period} does not cover ${purpose}. The next ${period} begins on ${until}, at 00:00 UTC. An owner or billing administrator can raise the limit.`;
       return new GatewayError("BUDGET_EXCEEDED", message, { sessionId, retryAfterMs: Math.max(0, endsAt - this.#now()) });
     }
     return null;

@@ -34,7 +34,7 @@ test("a colleague joins by the link that an owner hands on, gets another role, a
   await joining.page.getByLabel("Email address").fill("grace@example.com");
   await joining.page.getByLabel("New password").fill(PASSWORD);
   await joining.page.getByRole("button", { name: "Create account" }).click();
-  await joining.page.getByText("Members can give tasks to agents.").waitFor();
+  await joining.page.getByText("You can read the shared sessions, but not give tasks").waitFor();
 
   const role = page.getByLabel("Role of grace@example.com");
   await role.selectOption("Member");

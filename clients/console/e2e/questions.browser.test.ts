@@ -60,8 +60,15 @@ test("explained options are chosen by keys in a session, and by a click on the s
   await page.goto(gateway.url);
   const withNote = async () => {
     await page.getByLabel("Other").fill("Until May");
+    // The answer outlasts its form.
+    await page.locator(".waiting").getByRole("link", { name: "Carts" }).click();
+    await page.locator(".request").waitFor();
+    await expect.poll(() => page.getByLabel("Other").inputValue()).toBe("Until May");
+    await page.waitForTimeout(SETTLE_MS);
     await page.getByRole("button", { name: "Alias" }).click();
   };
   expect(await ask("At last?", SINGLE, withNote)).toEqual({ a: "Alias", a_custom: "Until May" });
+  await page.locator(".request").waitFor({ state: "detached" });
+  expect(await page.locator(".composer textarea").inputValue()).toBe("");
   expect(complaints).toEqual([]);
 });

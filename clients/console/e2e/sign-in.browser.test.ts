@@ -66,7 +66,7 @@ test("an invited person signs in at one of several issuers, and is a member on t
   });
   await page.goto(link);
   await page.getByRole("button", { name: "Sign in with acme" }).click();
-  await page.getByText("Members can give tasks to agents.").waitFor();
+  await page.getByText("An owner or administrator can change your role.").waitFor();
   expect(page.url()).toBe(`${gateway.url}/`);
   expect([...receivers]).toEqual([expect.stringMatching(/^\/api\/v1\/invitations\/[^/]+\/accept$/)]);
   // A change of the role reaches the open page.
@@ -91,7 +91,7 @@ test("without a client ID people enter a token, and are told when it is not acce
   await dialog.getByRole("alert").waitFor();
   await field.fill(await issuer.token(3600, "eve"));
   await field.press("Enter");
-  await page.getByText("Members can give tasks to agents.").waitFor();
+  await page.getByText("An owner or administrator can change your role.").waitFor();
   await dialog.waitFor({ state: "detached" });
   expect(complaints).toEqual([]);
 });

@@ -2,6 +2,7 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { DiminuendoClient, RestClient } from "#sdk";
 import { useGateway } from "../../../server/test/fixtures/shared-gateway.ts";
+import { retentionSettings } from "../../shared/retention.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { startRelay } from "../../testing/tcp-relay.ts";
@@ -102,11 +103,33 @@ test("an editor takes numbers as they are typed, asks before it is left, and war
   await page.getByText("Somebody else has changed this in the meantime: prompt.").waitFor();
   expect((await rest.automations.read({ automationId })).body.prompt).toBe("Second");
   await page.getByRole("button", { name: "Save" }).click();
-  await page.getByRole("heading", { name: "Next runs" }).waitFor();
+  await page.getByRole("heading", { name: "Next runs", level: 2 }).waitFor();
 
   await page.goto(`${url}/settings/webhooks`);
   await page.getByRole("button", { name: "Add a webhook" }).click();
   await page.keyboard.type("https://example.com");
   for (let count = 0; count < 3; count++) await page.keyboard.press("Escape");
   expect([questions.length, await page.getByLabel("URL").inputValue()]).toEqual([5, "https://example.com"]);
+});
+
+test("a link in a dialog asks before it discards typed text, and settings warn of a change in another tab", async () => {
+  const { url } = await useGateway();
+  const rest = new RestClient({ url });
+  const { page } = await openConsole(await useBrowser(), `${url}/settings/repositories`);
+  await page.getByRole("button", { name: "Add a repository" }).click();
+  await page.getByLabel("Location").selectOption("git");
+  await page.getByLabel("URL").fill("https://example.com/shop.git");
+  const follow = () => page.getByRole("link", { name: "Manage credentials" }).click();
+  page.once("dialog", (question) => void question.dismiss());
+  await follow();
+  expect(await page.getByLabel("URL").inputValue()).toBe("https://example.com/shop.git");
+  page.once("dialog", (question) => void question.accept());
+  await follow();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+
+  await page.goto(`${url}/settings/retention`);
+  await page.getByText("Retention is off.").waitFor();
+  await rest.tenantSettings.update({ body: { settings: retentionSettings({ deleteAfterDays: 90 }) } });
+  await page.getByRole("button", { name: "Save" }).click();
+  await page.getByText("Somebody else has changed this in the meantime").waitFor();
 });

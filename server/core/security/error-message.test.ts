@@ -207,3 +207,9 @@ test("the longest line of an agent is processed quickly", () => {
     expect(() => safeMessage(`C:\\ token: "${piece.repeat(LIMITS.agentLineBytes / piece.length)}`)).not.toThrow();
   }
 });
+
+test("of an error of OpenSSL, only the reason is left", () => {
+  const error =
+    "write EPROTO 408D2C5F7F000000:error:0A00010B:SSL routines:tls_validate_record_header:wrong version number:../ssl/a.c:77:\n";
+  expect(safeMessage(error)).toBe("TLS has failed (wrong version number).");
+});

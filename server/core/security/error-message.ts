@@ -3,6 +3,8 @@ import { redactPaths } from "./redact-paths.ts";
 import { MAX_SCANNED_UNITS, redactSecrets } from "./redact-secrets.ts";
 
 const STACK_LINE = /^[ \t]+at .*$/gm;
+/** An error of OpenSSL as Node.js reports it. Only its reason means anything to people. */
+const TLS_ERROR = /\b(?:(?:read|write) EPROTO )?[\dA-F]{8,16}:error:[\dA-F]{8}:SSL routines:\w*:([^:\n]{1,100}):.*/g;
 const ELLIPSIS = "…";
 /** Incomplete "[redacted]" or "[path]" at the end of a truncated text. */
 const PART_OF_A_MARK = /\[[a-z]{0,8}$/;
@@ -12,7 +14,7 @@ const PART_OF_A_MARK = /\[[a-z]{0,8}$/;
  * `errorMessageLength`. Use it for all text from other programs, for example from agents. Safe text stays unchanged.
  */
 export function safeMessage(text: string): string {
-  const input = text.slice(0, MAX_SCANNED_UNITS).replace(STACK_LINE, "").trimEnd();
+  const input = text.slice(0, MAX_SCANNED_UNITS).replace(STACK_LINE, "").replace(TLS_ERROR, "TLS has failed ($1).").trimEnd();
   // The ellipsis of a truncated text is not part of its last word.
   const end = input.endsWith(ELLIPSIS) ? ELLIPSIS : "";
   const clean = redactPaths(redactSecrets(input.slice(0, input.length - end.length))).trim();

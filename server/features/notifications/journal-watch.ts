@@ -328,7 +328,13 @@ export class JournalWatch {
     const userId = /^members\/(.+)$/.exec(subject)?.[1];
     const who = userId === undefined ? "The tenant" : ((await members.read(tenantId, userId))?.email ?? userId);
     const text = `${who} has reached the hard limit for this ${period}, and a turn was rejected. You can raise it under Usage.`;
-    const notice = { kind: "budgetExceeded", title: "Budget", text, subject, key: `hard ${subject} ${periodKey(period, time)}` };
+    const notice = {
+      kind: "budgetExceeded",
+      title: "Budget",
+      text,
+      subject: "billing/budget",
+      key: `hard ${subject} ${periodKey(period, time)}`,
+    };
     return (await recipientsOf(members, tenantId, [], "billing:write")).flatMap((to) => notify({ ...notice, userId: to }));
   }
 

@@ -249,6 +249,7 @@ function DeleteAgentDialog({ agent: { agentType, title }, onDone, onClose }: Del
   return (
     <ConfirmDialog title={`Delete “${title}”?`} action="Delete" isDangerous onConfirm={remove} onClose={onClose}>
       <p>Its sessions stay, but cannot start the agent again. Its key stays in Credentials until you delete it there.</p>
+      <p class="soft">It is not deleted while a project, an automation or something else uses it.</p>
     </ConfirmDialog>
   );
 }

@@ -39,6 +39,8 @@ const TrustOffer = lazy(async () => (await import("../repositories/trust.tsx")).
 
 /** Errors that another key or sign-in can remedy. */
 const NEEDS_KEY = /\b(?:key|credential|sign)/;
+/** A sentence about a field of the agent's entry, which `KeyRemedy` replaces. */
+const FOR_OPERATORS = / [^.]*`apiKey`[^.]*\./;
 
 /** Longer remarks of an agent are folded into one line. */
 const MAX_NOTICE_LENGTH = 200;
@@ -171,12 +173,13 @@ function End({ turn, onRepeat, onRewind }: TurnProps): JSX.Element | null {
   const reason = endingOf(end);
   if (reason === null) {
     const { code, message = "" } = failureOf(end) ?? {};
+    const needsKey = code === "AGENT_UNAVAILABLE" && onRepeat !== undefined && NEEDS_KEY.test(message);
     return (
       <div class="failure" role="note">
         <Icon name="alert" size={18} />
         <p>
-          {visibleText(failureText(message, turn))}{" "}
-          {code === "AGENT_UNAVAILABLE" && onRepeat !== undefined && NEEDS_KEY.test(message) && <KeyRemedy sessionId={end.sessionId} />}
+          {visibleText(failureText(needsKey ? message.replace(FOR_OPERATORS, "") : message, turn))}{" "}
+          {needsKey && <KeyRemedy sessionId={end.sessionId} />}
         </p>
         {onRepeat !== undefined && start !== undefined && start.startedBy === undefined && !pauseOf(end.sessionId) && (
           <Button onClick={() => onRepeat(start)}>Run it again</Button>

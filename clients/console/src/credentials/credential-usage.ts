@@ -1,4 +1,5 @@
 import type { Credential, Repository } from "#sdk";
+import { agentTitle } from "../gateway/agents.ts";
 import { clockTime } from "../page/format.ts";
 
 /** Names the agents, MCP servers and repositories that use a credential; empty if there are none. */
@@ -7,7 +8,7 @@ export function userNames({ usedBy }: Credential, repositories: readonly Reposit
   return usedBy
     .map((path) =>
       path
-        .replace(/^agents\//, "")
+        .replace(/^agents\/(.*)/, (_, agentType: string) => agentTitle(agentType))
         .replace(/^mcp-servers\//, "the MCP server ")
         .replace(/^repositories\/(.*)/, repository),
     )

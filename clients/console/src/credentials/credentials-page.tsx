@@ -92,5 +92,5 @@ function Credentials(): JSX.Element {
 
 function deletionEffect(users: string): string {
   if (users === "") return "No agent, MCP server or repository uses it.";
-  return `These stop working without it: ${users}. Running agents keep its value until their turn ends.`;
+  return `Without it, ${users} will stop working. Running agents keep its value until their turn ends.`;
 }

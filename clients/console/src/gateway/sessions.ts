@@ -4,7 +4,7 @@ import { idle } from "#sdk/gateway/activity-watch";
 import { isReviewer } from "../../../shared/review-terms.ts";
 import { oncePerFrame } from "../page/frames.ts";
 import { discardFiles } from "./attachments.ts";
-import { client, hasLostAccess, identity } from "./client.ts";
+import { client, hasLostAccess, identity, may } from "./client.ts";
 import { automationOf, groupSessions } from "./session-groups.ts";
 import { type SessionPage, SessionPages } from "./session-pages.ts";
 
@@ -22,7 +22,7 @@ const others = signal<ReadonlyMap<string, SessionActivity>>(new Map());
 
 /** All known sessions by ID. Null until the gateway has sent them. */
 export const sessions = computed(() => {
-  if (hasLostAccess.value) return new Map<string, SessionActivity>();
+  if (hasLostAccess.value || (identity.value !== null && !may("session:read"))) return new Map<string, SessionActivity>();
   const recent = watched.value ?? stored.value;
   return recent === null ? null : new Map([...others.value, ...recent]);
 });

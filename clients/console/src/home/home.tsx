@@ -74,9 +74,16 @@ export function Home(): JSX.Element {
         <h1>What should be done?</h1>
         {may("session:create") && <NewTask lands={lands} onLands={setLands} />}
         {identity.value !== null && !may("session:create") && (
-          <p class="soft task-notes">{may("session:read") && "You can read the shared sessions. "}Members can give tasks to agents.</p>
+          <p class="soft padded">
+            {may("session:read")
+              ? "You can read the shared sessions, but not give tasks to agents."
+              : "Your role has no access to sessions."}{" "}
+            An owner or administrator can change your role.
+          </p>
         )}
-        {hasLoaded.value && sessions.value !== null && <Overview isNew={sessions.value.size === 0} showsSetup={!lands} />}
+        {hasLoaded.value && may("session:read") && sessions.value !== null && (
+          <Overview isNew={sessions.value.size === 0} showsSetup={!lands} />
+        )}
       </div>
     </div>
   );

@@ -1,15 +1,15 @@
 import type { JSX } from "preact";
-import { useId, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useId, useMemo, useState } from "preact/hooks";
 import type { QuestionRequested } from "#sdk";
 import { type Choice, choiceQuestions } from "../../../../packages/text-files/schema-choices.ts";
 import { visibleText } from "../content/visible-text.tsx";
-import { addToDraft } from "../page/drafts.ts";
 import { useShortcuts } from "../page/shortcuts.ts";
 import { Button } from "../ui/button.tsx";
 import { Checkbox } from "../ui/form.tsx";
 import type { Answering } from "./answering.ts";
 import { type FormField, formFields, readForm } from "./form-fields.ts";
 import { OptionButtons } from "./options.tsx";
+import { useKeptAnswer } from "./use-kept-answer.ts";
 
 /** Field of a question that describes no form. */
 const FREE_TEXT: FormField = {
@@ -46,11 +46,8 @@ export function QuestionForm({ request, answering, hasKeys = false }: QuestionFo
   /** The field to which the number keys apply. */
   const [current, setCurrent] = useState(listed[0]?.name);
   const isImmediate = questions.length === 1 && !questions[0]?.isMultiple;
-  // Somebody else may answer first, or the turn may end.
-  const unsent = useRef("");
   const typed = fields.filter(({ name, control, initial }) => ["text", "json"].includes(control.kind) && values[name] !== initial);
-  unsent.current = answering.isSending ? "" : typed.map(({ name }) => values[name]).join("\n");
-  useLayoutEffect(() => () => addToDraft(request.sessionId, unsent.current), []);
+  useKeptAnswer(request, { values, text: answering.isSending ? "" : typed.map(({ name }) => values[name]).join("\n") }, setValues);
   const send = (given: Readonly<Record<string, string>>) => {
     const filled = { ...given };
     for (const { name, choices, ownField = "", ownChoice } of questions) {

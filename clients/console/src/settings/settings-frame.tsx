@@ -44,11 +44,12 @@ function SettingsMenu(): JSX.Element {
   const maySee = useMaySee();
   const all = menuPages();
   const current = all.find(({ to }) => to.page === route.value.page);
+  const title = current?.titleInGroup ?? current?.title;
   const pages = all.filter((page) => maySee(page) || page === current);
   return (
     <nav class={`settings-menu ${isOpen ? "open" : ""}`} aria-label="Settings">
       <Button variant="plain" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-        <span class="soft">{current?.group}</span> {current?.titleInGroup ?? current?.title}
+        {current?.group !== title && <span class="soft">{current?.group}</span>} {title}
         <Icon name="open" />
       </Button>
       {SETTINGS_GROUPS.map((group) => {

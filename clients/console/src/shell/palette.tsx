@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { useEffect, useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { SearchHit } from "#sdk";
 import { relaxedText } from "../../../shared/search-text.ts";
 import { client } from "../gateway/client.ts";
@@ -48,10 +48,17 @@ export function Palette({ onClose, onShortcuts }: { onClose: () => void; onShort
     onClose();
     entry.run();
   };
+  // Enter can come before the first result.
+  const [isEntered, setEntered] = useState(false);
+  useLayoutEffect(() => {
+    if (!isEntered || (isSearching && found.length === 0)) return;
+    setEntered(false);
+    run(found[active]);
+  });
   const move = (step: number) => setChosen(found[(active + step + found.length) % found.length]?.key ?? null);
   const press = (event: KeyboardEvent) => {
     if (event.isComposing) return;
-    if (event.key === "Enter") run(found[active]);
+    if (event.key === "Enter") setEntered(true);
     else if (event.key === "ArrowDown") move(1);
     else if (event.key === "ArrowUp") move(-1);
     else return;
@@ -71,6 +78,7 @@ export function Palette({ onClose, onShortcuts }: { onClose: () => void; onShort
         onInput={({ currentTarget }) => {
           setSearch(currentTarget.value);
           setChosen(null);
+          setEntered(false);
         }}
         onKeyDown={press}
       />

@@ -1,6 +1,7 @@
 import type { AnchorHTMLAttributes, ComponentChildren, JSX } from "preact";
 import { addressOf, open } from "../page/router.ts";
 import type { Route } from "../page/routes.ts";
+import { mayDiscard } from "../page/unsaved.ts";
 
 type Attributes = Pick<AnchorHTMLAttributes, "class" | "title" | "aria-label" | "aria-current">;
 
@@ -17,6 +18,8 @@ export function Link({ to, onOpen, children, ...attributes }: LinkProps): JSX.El
     // The browser opens new tabs and windows.
     if (event.button !== 0 || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();
+    const dialog = (event.target as Element).closest("dialog");
+    if (dialog !== null && !mayDiscard(dialog)) return;
     onOpen?.();
     open(to);
   };

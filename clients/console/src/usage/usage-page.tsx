@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { CreditBalance, UsageGroup, UsageItem } from "#sdk";
 import { roundedAmount, roundedBalance } from "../../../shared/cost-text.ts";
+import { agents } from "../gateway/agents.ts";
 import { identity, may } from "../gateway/client.ts";
 import { rest } from "../gateway/rest.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
@@ -101,7 +102,7 @@ function Report({ isOwn, charged }: { isOwn: boolean; charged?: boolean }): JSX.
         </header>
         {isOwn && <OwnLimits />}
         {byDay.value === null ? <Skeleton lines={4} /> : <DayChart days={fillDays(days, byDay.value)} isCharged={isCharged} />}
-        <p class="soft">Tokens and credits include the requests that name a session or draft a commit message.</p>
+        <p class="soft usage-note">Tokens and credits include the requests that name a session or draft a commit message.</p>
       </section>
       {(isOwn ? OWN_GROUPS : GROUPS).map((by) => (
         <GroupSection key={by} by={by} from={from} isOwn={isOwn} isCharged={isCharged} />
@@ -113,7 +114,8 @@ function Report({ isOwn, charged }: { isOwn: boolean; charged?: boolean }): JSX.
 function GroupSection({ by, from, isOwn, isCharged }: GroupSectionProps): JSX.Element {
   const [isWhole, setWhole] = useState(false);
   const { value, problem } = useLoaded(() => readUsage(by, from, isOwn), [by, from]);
-  const names = useLoaded(() => (by === "project" ? projectNames() : Promise.resolve(new Map<string, string>())), [by]);
+  const titles = new Map(by === "agent" ? agents.value?.map(({ agentType, title }) => [agentType, title]) : []);
+  const names = useLoaded(async () => (by === "project" ? projectNames() : titles), [by, titles.size]);
   return (
     <section>
       <h2>{GROUP_TITLES[by]}</h2>
