@@ -27,10 +27,10 @@ const ROUTE = /^(?:\/(?:api|openai|anthropic))?\/v\d+(?:alpha|beta)?\d*(?:\/[a-z
 const COMMAND =
   /^\/(?:login|logout|auth|model|compact|compress|clear|new|rewind|status|usage|extra-usage|upgrade|permissions|mcp|feedback)$/;
 
-/** Replaces absolute file paths. Keeps relative paths, URLs with a host, routes and commands. Takes linear time. */
+/** Replaces absolute file paths. Keeps relative paths, URLs with a host, routes, commands and `/dev/null`. Takes linear time. */
 export function redactPaths(text: string): string {
   return text.replace(PATHS, (match, ...rest) => {
-    const isKept = (rest.at(-1) as { url?: string }).url !== undefined || ROUTE.test(match) || COMMAND.test(match);
+    const isKept = (rest.at(-1) as { url?: string }).url !== undefined || ROUTE.test(match) || COMMAND.test(match) || match === "/dev/null";
     return isKept ? match : "[path]";
   });
 }

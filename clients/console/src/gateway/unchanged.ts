@@ -24,7 +24,7 @@ export async function ifUnchanged<Resource extends object>(
   const changed = Object.keys(change).filter(differs);
   if (changed.length === 0 || warnedOf.get(shown) === etag) return { ifMatch: etag ?? "*" };
   warnedOf.set(shown, etag);
-  const names = changed.map((name) => name.replace(/[A-Z]/g, " $&").toLowerCase()).join(", ");
+  const names = changed.map((name) => name.replace(/\.|(?=[A-Z])/g, " ").toLowerCase()).join(", ");
   throw new Error(`Somebody else has changed this in the meantime: ${names}. Reload to see their change, or save again to replace it.`);
 }
 

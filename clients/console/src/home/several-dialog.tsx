@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import type { ChangedFilePage, LandingWay, NewLanding, Session } from "#sdk";
 import { readWays } from "../../../shared/next-step.ts";
 import { Counts } from "../content/counts.tsx";
@@ -7,6 +7,7 @@ import { visibleText } from "../content/visible-text.tsx";
 import { rest } from "../gateway/rest.ts";
 import { LandingFields, LoginField, landingOf, landingWaysOf } from "../landings/landing-fields.tsx";
 import { counted } from "../page/format.ts";
+import { markSaved, markUnsaved } from "../page/unsaved.ts";
 import { TestCommandHint } from "../repositories/test-command-hint.tsx";
 import { ChangedSinceReview, LeftBehind, Remarks, seenTree } from "../review/approval.tsx";
 import { AlsoPublished } from "../review/delivery/also-published.tsx";
@@ -35,10 +36,13 @@ export function SeveralDialog({ sessions, onClose }: { sessions: readonly Sessio
     readChanges(id, "branch", MAX_LISTED).then(show, show);
   };
   const drop = (id: string) => setChosen((all) => new Map([...all].filter(([other]) => other !== id)));
+  const list = useRef<HTMLDivElement>(null);
   const land = async (body: NewLanding, ownLogin: string | undefined) => {
     if (!left.some(({ id }) => chosen.has(id))) throw new Error("Choose the sessions to land.");
     if (ownLogin !== undefined) await rest.repositories.update({ repositoryId: first.source?.repositoryId ?? "", body: { ownLogin } });
     const failures: string[] = [];
+    // Closing the tab would leave the rest without an approval.
+    markUnsaved(list.current);
     for (const { id: sessionId, name } of left) {
       const changes = chosen.get(sessionId);
       if (!changes) continue;
@@ -52,6 +56,7 @@ export function SeveralDialog({ sessions, onClose }: { sessions: readonly Sessio
         },
       );
     }
+    markSaved(list.current);
     if (failures.length > 0) throw new Error(failures.join("\n"));
     onClose();
   };
@@ -68,7 +73,7 @@ export function SeveralDialog({ sessions, onClose }: { sessions: readonly Sessio
           onSubmit={(values) => land(landingOf(way, values), values["ownLogin"])}
         >
           <p class="soft">This approves the listed files. Uncommitted work gets the name of its session as its commit message.</p>
-          <div class="several-sessions">
+          <div ref={list} class="several-sessions">
             {left.map(({ id, name, changes }) => {
               const read = chosen.get(id);
               const totals = read instanceof Error ? changes : (read?.totals ?? changes);
