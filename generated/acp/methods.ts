@@ -19,6 +19,8 @@ export const AGENT_METHODS = {
   "session/list": validators.ListSessionsRequest,
   /** Request parameters for deleting an existing session from `session/list`. */
   "session/delete": validators.DeleteSessionRequest,
+  /** Request parameters for setting the title of a session. */
+  "session/set_title": validators.SetSessionTitleRequest,
   /** Request parameters for resuming an existing session. */
   "session/resume": validators.ResumeSessionRequest,
   /** Request parameters for closing an active session. */

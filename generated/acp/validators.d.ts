@@ -9,6 +9,7 @@ export declare const NewSessionRequest: Validator;
 export declare const LoadSessionRequest: Validator;
 export declare const ListSessionsRequest: Validator;
 export declare const DeleteSessionRequest: Validator;
+export declare const SetSessionTitleRequest: Validator;
 export declare const ResumeSessionRequest: Validator;
 export declare const CloseSessionRequest: Validator;
 export declare const SetSessionModeRequest: Validator;

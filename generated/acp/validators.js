@@ -2526,9 +2526,9 @@ validate43.errors = vErrors;
 return errors === 0;
 }
 
-export const ResumeSessionRequest = validate46;
-const schema48 = {"$id":"acp://export/ResumeSessionRequest","$ref":"acp://schema/#/$defs/ResumeSessionRequest"};
-const schema49 = {"description":"Request parameters for resuming an existing session.\n\nResumes an existing session without returning previous messages (unlike `session/load`).\nThis is useful for agents that can resume sessions but don't implement full session loading.\n\nOnly available if the Agent supports the `sessionCapabilities.resume` capability.","type":"object","properties":{"sessionId":{"description":"The ID of the session to resume.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"cwd":{"description":"The working directory for this session. Must be an absolute path.","type":"string"},"additionalDirectories":{"anyOf":[{"type":"null"},{"description":"Additional workspace roots to activate for this session. Each path MUST be absolute.\n\nWhen omitted or empty, no additional roots are activated. When non-empty,\nthis is the complete resulting additional-root list for the resumed\nsession. It MAY differ from any previously used or reported list as long as\nthe request `cwd` matches the session's `cwd`.","type":"array","items":{"type":"string"},"x-deserialize-default-on-null":true}]},"mcpServers":{"anyOf":[{"type":"null"},{"description":"List of MCP servers to connect to for this session.","type":"array","items":{"$ref":"acp://schema/#/$defs/McpServer"},"x-deserialize-default-on-null":true}]},"systemPrompt":{"description":"System-level instructions for the resumed session.\n\nOptional. Omitted and `null` are equivalent. The Agent MAY then keep a\nsystem prompt it stored with the session or use its default instructions.\nClients MUST only send this when the Agent advertises\n`sessionCapabilities.systemPrompt`, and SHOULD send the same value they used\nwhen the session was created.","anyOf":[{"$ref":"acp://schema/#/$defs/SystemPrompt"},{"type":"null"}]},"_meta":{}},"required":["sessionId","cwd"],"x-side":"agent","x-method":"session/resume"};
+export const SetSessionTitleRequest = validate46;
+const schema48 = {"$id":"acp://export/SetSessionTitleRequest","$ref":"acp://schema/#/$defs/SetSessionTitleRequest"};
+const schema49 = {"description":"Request parameters for setting the title of a session.\n\nOnly available if the Agent supports the `sessionCapabilities.title` capability.\n\nThe session does not need to be active on the connection, so Clients can rename sessions\nthey found through `session/list`. A session that does not exist gets `-32002`.\n\nThe Agent responds once it has stored the title. After that, the Agent SHOULD NOT\nreplace the title with one it generates.\n\nSee protocol docs: [Setting a title](https://agentclientprotocol.com/protocol/v1/session-titles#setting-a-title)","type":"object","properties":{"sessionId":{"description":"The ID of the session to rename.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"title":{"description":"The new title for the session.\n\nRequired and non-null. The Agent MAY normalize the title before storing it, for\nexample by trimming whitespace or truncating it. A title the Agent doesn't accept,\nincluding one that is empty after normalization, gets `-32602`.","type":"string"},"_meta":{}},"required":["sessionId","title"],"x-side":"agent","x-method":"session/set_title"};
 
 function validate47(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -2536,7 +2536,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.cwd === undefined) && (missing0 = "cwd"))){
+if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.title === undefined) && (missing0 = "title"))){
 validate47.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -2553,10 +2553,73 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.title !== undefined){
+const _errs5 = errors;
+if(typeof data.title !== "string"){
+validate47.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate47.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate47.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate46(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="acp://export/SetSessionTitleRequest" */;
+let vErrors = null;
+let errors = 0;
+if(!(validate47(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate47.errors : vErrors.concat(validate47.errors);
+errors = vErrors.length;
+}
+validate46.errors = vErrors;
+return errors === 0;
+}
+
+export const ResumeSessionRequest = validate49;
+const schema51 = {"$id":"acp://export/ResumeSessionRequest","$ref":"acp://schema/#/$defs/ResumeSessionRequest"};
+const schema52 = {"description":"Request parameters for resuming an existing session.\n\nResumes an existing session without returning previous messages (unlike `session/load`).\nThis is useful for agents that can resume sessions but don't implement full session loading.\n\nOnly available if the Agent supports the `sessionCapabilities.resume` capability.","type":"object","properties":{"sessionId":{"description":"The ID of the session to resume.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"cwd":{"description":"The working directory for this session. Must be an absolute path.","type":"string"},"additionalDirectories":{"anyOf":[{"type":"null"},{"description":"Additional workspace roots to activate for this session. Each path MUST be absolute.\n\nWhen omitted or empty, no additional roots are activated. When non-empty,\nthis is the complete resulting additional-root list for the resumed\nsession. It MAY differ from any previously used or reported list as long as\nthe request `cwd` matches the session's `cwd`.","type":"array","items":{"type":"string"},"x-deserialize-default-on-null":true}]},"mcpServers":{"anyOf":[{"type":"null"},{"description":"List of MCP servers to connect to for this session.","type":"array","items":{"$ref":"acp://schema/#/$defs/McpServer"},"x-deserialize-default-on-null":true}]},"systemPrompt":{"description":"System-level instructions for the resumed session.\n\nOptional. Omitted and `null` are equivalent. The Agent MAY then keep a\nsystem prompt it stored with the session or use its default instructions.\nClients MUST only send this when the Agent advertises\n`sessionCapabilities.systemPrompt`, and SHOULD send the same value they used\nwhen the session was created.","anyOf":[{"$ref":"acp://schema/#/$defs/SystemPrompt"},{"type":"null"}]},"_meta":{}},"required":["sessionId","cwd"],"x-side":"agent","x-method":"session/resume"};
+
+function validate50(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.cwd === undefined) && (missing0 = "cwd"))){
+validate50.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.sessionId !== undefined){
+const _errs1 = errors;
+if(typeof data.sessionId !== "string"){
+validate50.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.cwd !== undefined){
 const _errs5 = errors;
 if(typeof data.cwd !== "string"){
-validate47.errors = [{instancePath:instancePath+"/cwd",schemaPath:"#/properties/cwd/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate50.errors = [{instancePath:instancePath+"/cwd",schemaPath:"#/properties/cwd/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid0 = _errs5 === errors;
@@ -2630,7 +2693,7 @@ else {
 vErrors.push(err3);
 }
 errors++;
-validate47.errors = vErrors;
+validate50.errors = vErrors;
 return false;
 }
 else {
@@ -2709,7 +2772,7 @@ else {
 vErrors.push(err6);
 }
 errors++;
-validate47.errors = vErrors;
+validate50.errors = vErrors;
 return false;
 }
 else {
@@ -2765,7 +2828,7 @@ else {
 vErrors.push(err8);
 }
 errors++;
-validate47.errors = vErrors;
+validate50.errors = vErrors;
 return false;
 }
 else {
@@ -2791,76 +2854,30 @@ var valid0 = true;
 }
 }
 else {
-validate47.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate50.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate47.errors = vErrors;
+validate50.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate46(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate49(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/ResumeSessionRequest" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate47(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate47.errors : vErrors.concat(validate47.errors);
+if(!(validate50(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate50.errors : vErrors.concat(validate50.errors);
 errors = vErrors.length;
 }
-validate46.errors = vErrors;
+validate49.errors = vErrors;
 return errors === 0;
 }
 
-export const CloseSessionRequest = validate51;
-const schema51 = {"$id":"acp://export/CloseSessionRequest","$ref":"acp://schema/#/$defs/CloseSessionRequest"};
-const schema52 = {"description":"Request parameters for closing an active session.\n\nIf supported, the agent **must** cancel any ongoing work related to the session\n(treat it as if `session/cancel` was called) and then free up any resources\nassociated with the session.\n\nOnly available if the Agent supports the `sessionCapabilities.close` capability.","type":"object","properties":{"sessionId":{"description":"The ID of the session to close.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"_meta":{}},"required":["sessionId"],"x-side":"agent","x-method":"session/close"};
-
-function validate52(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.sessionId === undefined) && (missing0 = "sessionId")){
-validate52.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.sessionId !== undefined){
-if(typeof data.sessionId !== "string"){
-validate52.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-}
-}
-else {
-validate52.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate52.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate51(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="acp://export/CloseSessionRequest" */;
-let vErrors = null;
-let errors = 0;
-if(!(validate52(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate52.errors : vErrors.concat(validate52.errors);
-errors = vErrors.length;
-}
-validate51.errors = vErrors;
-return errors === 0;
-}
-
-export const SetSessionModeRequest = validate54;
-const schema54 = {"$id":"acp://export/SetSessionModeRequest","$ref":"acp://schema/#/$defs/SetSessionModeRequest"};
-const schema55 = {"description":"Request parameters for setting a session mode.","type":"object","properties":{"sessionId":{"description":"The ID of the session to set the mode for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"modeId":{"description":"The ID of the mode to set.","allOf":[{"$ref":"acp://schema/#/$defs/SessionModeId"}]},"_meta":{}},"required":["sessionId","modeId"],"x-side":"agent","x-method":"session/set_mode"};
-const schema57 = {"description":"Unique identifier for a Session Mode.","type":"string"};
+export const CloseSessionRequest = validate54;
+const schema54 = {"$id":"acp://export/CloseSessionRequest","$ref":"acp://schema/#/$defs/CloseSessionRequest"};
+const schema55 = {"description":"Request parameters for closing an active session.\n\nIf supported, the agent **must** cancel any ongoing work related to the session\n(treat it as if `session/cancel` was called) and then free up any resources\nassociated with the session.\n\nOnly available if the Agent supports the `sessionCapabilities.close` capability.","type":"object","properties":{"sessionId":{"description":"The ID of the session to close.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"_meta":{}},"required":["sessionId"],"x-side":"agent","x-method":"session/close"};
 
 function validate55(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -2868,33 +2885,15 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.modeId === undefined) && (missing0 = "modeId"))){
+if((data.sessionId === undefined) && (missing0 = "sessionId")){
 validate55.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.sessionId !== undefined){
-const _errs1 = errors;
 if(typeof data.sessionId !== "string"){
 validate55.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.modeId !== undefined){
-const _errs5 = errors;
-if(typeof data.modeId !== "string"){
-validate55.errors = [{instancePath:instancePath+"/modeId",schemaPath:"acp://schema/#/$defs/SessionModeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid0 = _errs5 === errors;
-}
-else {
-var valid0 = true;
 }
 }
 }
@@ -2910,7 +2909,7 @@ return errors === 0;
 
 
 function validate54(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="acp://export/SetSessionModeRequest" */;
+/*# sourceURL="acp://export/CloseSessionRequest" */;
 let vErrors = null;
 let errors = 0;
 if(!(validate55(data, {instancePath,parentData,parentDataProperty,rootData}))){
@@ -2921,13 +2920,77 @@ validate54.errors = vErrors;
 return errors === 0;
 }
 
-export const SetSessionConfigOptionRequest = validate57;
-const schema58 = {"$id":"acp://export/SetSessionConfigOptionRequest","$ref":"acp://schema/#/$defs/SetSessionConfigOptionRequest"};
-const schema59 = {"description":"Request parameters for setting a session configuration option.","type":"object","properties":{"sessionId":{"description":"The ID of the session to set the configuration option for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"configId":{"description":"The ID of the configuration option to set.","allOf":[{"$ref":"acp://schema/#/$defs/SessionConfigId"}]},"_meta":{}},"required":["sessionId","configId"],"anyOf":[{"description":"A boolean value (`type: \"boolean\"`).","type":"object","properties":{"type":{"type":"string","const":"boolean"},"value":{"description":"The boolean value.","type":"boolean"}},"required":["type","value"]},{"title":"value_id","description":"A `SessionConfigValueId` string value.\n\nThis is the default when `type` is absent on the wire. Unknown `type`\nvalues with string payloads also gracefully deserialize into this\nvariant.","type":"object","properties":{"value":{"description":"The value ID.","allOf":[{"$ref":"acp://schema/#/$defs/SessionConfigValueId"}]}},"required":["value"],"not":{"properties":{"type":{"const":"boolean"}},"required":["type"]}}],"x-side":"agent","x-method":"session/set_config_option"};
-const schema60 = {"description":"Unique identifier for a session configuration option value.","type":"string"};
-const schema62 = {"description":"Unique identifier for a session configuration option.","type":"string"};
+export const SetSessionModeRequest = validate57;
+const schema57 = {"$id":"acp://export/SetSessionModeRequest","$ref":"acp://schema/#/$defs/SetSessionModeRequest"};
+const schema58 = {"description":"Request parameters for setting a session mode.","type":"object","properties":{"sessionId":{"description":"The ID of the session to set the mode for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"modeId":{"description":"The ID of the mode to set.","allOf":[{"$ref":"acp://schema/#/$defs/SessionModeId"}]},"_meta":{}},"required":["sessionId","modeId"],"x-side":"agent","x-method":"session/set_mode"};
+const schema60 = {"description":"Unique identifier for a Session Mode.","type":"string"};
 
 function validate58(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.modeId === undefined) && (missing0 = "modeId"))){
+validate58.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.sessionId !== undefined){
+const _errs1 = errors;
+if(typeof data.sessionId !== "string"){
+validate58.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.modeId !== undefined){
+const _errs5 = errors;
+if(typeof data.modeId !== "string"){
+validate58.errors = [{instancePath:instancePath+"/modeId",schemaPath:"acp://schema/#/$defs/SessionModeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate58.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate58.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate57(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="acp://export/SetSessionModeRequest" */;
+let vErrors = null;
+let errors = 0;
+if(!(validate58(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate58.errors : vErrors.concat(validate58.errors);
+errors = vErrors.length;
+}
+validate57.errors = vErrors;
+return errors === 0;
+}
+
+export const SetSessionConfigOptionRequest = validate60;
+const schema61 = {"$id":"acp://export/SetSessionConfigOptionRequest","$ref":"acp://schema/#/$defs/SetSessionConfigOptionRequest"};
+const schema62 = {"description":"Request parameters for setting a session configuration option.","type":"object","properties":{"sessionId":{"description":"The ID of the session to set the configuration option for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"configId":{"description":"The ID of the configuration option to set.","allOf":[{"$ref":"acp://schema/#/$defs/SessionConfigId"}]},"_meta":{}},"required":["sessionId","configId"],"anyOf":[{"description":"A boolean value (`type: \"boolean\"`).","type":"object","properties":{"type":{"type":"string","const":"boolean"},"value":{"description":"The boolean value.","type":"boolean"}},"required":["type","value"]},{"title":"value_id","description":"A `SessionConfigValueId` string value.\n\nThis is the default when `type` is absent on the wire. Unknown `type`\nvalues with string payloads also gracefully deserialize into this\nvariant.","type":"object","properties":{"value":{"description":"The value ID.","allOf":[{"$ref":"acp://schema/#/$defs/SessionConfigValueId"}]}},"required":["value"],"not":{"properties":{"type":{"const":"boolean"}},"required":["type"]}}],"x-side":"agent","x-method":"session/set_config_option"};
+const schema63 = {"description":"Unique identifier for a session configuration option value.","type":"string"};
+const schema65 = {"description":"Unique identifier for a session configuration option.","type":"string"};
+
+function validate61(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 const _errs1 = errors;
@@ -3113,7 +3176,7 @@ else {
 vErrors.push(err11);
 }
 errors++;
-validate58.errors = vErrors;
+validate61.errors = vErrors;
 return false;
 }
 else {
@@ -3131,14 +3194,14 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing3;
 if(((data.sessionId === undefined) && (missing3 = "sessionId")) || ((data.configId === undefined) && (missing3 = "configId"))){
-validate58.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing3},message:"must have required property '"+missing3+"'"}];
+validate61.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing3},message:"must have required property '"+missing3+"'"}];
 return false;
 }
 else {
 if(data.sessionId !== undefined){
 const _errs17 = errors;
 if(typeof data.sessionId !== "string"){
-validate58.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate61.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid7 = _errs17 === errors;
@@ -3150,7 +3213,7 @@ if(valid7){
 if(data.configId !== undefined){
 const _errs21 = errors;
 if(typeof data.configId !== "string"){
-validate58.errors = [{instancePath:instancePath+"/configId",schemaPath:"acp://schema/#/$defs/SessionConfigId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate61.errors = [{instancePath:instancePath+"/configId",schemaPath:"acp://schema/#/$defs/SessionConfigId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid7 = _errs21 === errors;
@@ -3162,46 +3225,46 @@ var valid7 = true;
 }
 }
 else {
-validate58.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate61.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate58.errors = vErrors;
+validate61.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate57(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate60(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/SetSessionConfigOptionRequest" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate58(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate58.errors : vErrors.concat(validate58.errors);
+if(!(validate61(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate61.errors : vErrors.concat(validate61.errors);
 errors = vErrors.length;
 }
-validate57.errors = vErrors;
+validate60.errors = vErrors;
 return errors === 0;
 }
 
-export const PromptRequest = validate60;
-const schema63 = {"$id":"acp://export/PromptRequest","$ref":"acp://schema/#/$defs/PromptRequest"};
-const schema64 = {"description":"Request parameters for sending a user prompt to the agent.\n\nContains the user's message and any additional context.\n\nSee protocol docs: [User Message](https://agentclientprotocol.com/protocol/v1/prompt-turn#1-user-message)","type":"object","properties":{"sessionId":{"description":"The ID of the session to send this user message to","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"prompt":{"description":"The blocks of content that compose the user's message.\n\nAs a baseline, the Agent MUST support `text` and `resource_link` content blocks,\nwhile other variants are optionally enabled via `PromptCapabilities`.\n\nThe Client MUST adapt its interface according to `PromptCapabilities`.\n\nThe client MAY include referenced pieces of context as either\n`resource` or `resource_link` content blocks.\n\nWhen available, `resource` is preferred\nas it avoids extra round-trips and allows the message to include\npieces of context from sources the agent may not have access to.","type":"array","items":{"$ref":"acp://schema/#/$defs/ContentBlock"}},"_meta":{}},"required":["sessionId","prompt"],"x-side":"agent","x-method":"session/prompt"};
+export const PromptRequest = validate63;
+const schema66 = {"$id":"acp://export/PromptRequest","$ref":"acp://schema/#/$defs/PromptRequest"};
+const schema67 = {"description":"Request parameters for sending a user prompt to the agent.\n\nContains the user's message and any additional context.\n\nSee protocol docs: [User Message](https://agentclientprotocol.com/protocol/v1/prompt-turn#1-user-message)","type":"object","properties":{"sessionId":{"description":"The ID of the session to send this user message to","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"prompt":{"description":"The blocks of content that compose the user's message.\n\nAs a baseline, the Agent MUST support `text` and `resource_link` content blocks,\nwhile other variants are optionally enabled via `PromptCapabilities`.\n\nThe Client MUST adapt its interface according to `PromptCapabilities`.\n\nThe client MAY include referenced pieces of context as either\n`resource` or `resource_link` content blocks.\n\nWhen available, `resource` is preferred\nas it avoids extra round-trips and allows the message to include\npieces of context from sources the agent may not have access to.","type":"array","items":{"$ref":"acp://schema/#/$defs/ContentBlock"}},"_meta":{}},"required":["sessionId","prompt"],"x-side":"agent","x-method":"session/prompt"};
 
-function validate61(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate64(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.prompt === undefined) && (missing0 = "prompt"))){
-validate61.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate64.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.sessionId !== undefined){
 const _errs1 = errors;
 if(typeof data.sessionId !== "string"){
-validate61.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate64.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -3230,7 +3293,7 @@ break;
 }
 }
 else {
-validate61.errors = [{instancePath:instancePath+"/prompt",schemaPath:"#/properties/prompt/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate64.errors = [{instancePath:instancePath+"/prompt",schemaPath:"#/properties/prompt/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -3243,96 +3306,96 @@ var valid0 = true;
 }
 }
 else {
-validate61.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate64.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate61.errors = vErrors;
+validate64.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate60(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate63(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/PromptRequest" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate61(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate61.errors : vErrors.concat(validate61.errors);
+if(!(validate64(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate64.errors : vErrors.concat(validate64.errors);
 errors = vErrors.length;
 }
-validate60.errors = vErrors;
+validate63.errors = vErrors;
 return errors === 0;
 }
 
-export const CancelNotification = validate64;
-const schema66 = {"$id":"acp://export/CancelNotification","$ref":"acp://schema/#/$defs/CancelNotification"};
-const schema67 = {"description":"Notification to cancel ongoing operations for a session.\n\nSee protocol docs: [Cancellation](https://agentclientprotocol.com/protocol/v1/prompt-turn#cancellation)","type":"object","properties":{"sessionId":{"description":"The ID of the session to cancel operations for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"_meta":{}},"required":["sessionId"],"x-side":"agent","x-method":"session/cancel"};
+export const CancelNotification = validate67;
+const schema69 = {"$id":"acp://export/CancelNotification","$ref":"acp://schema/#/$defs/CancelNotification"};
+const schema70 = {"description":"Notification to cancel ongoing operations for a session.\n\nSee protocol docs: [Cancellation](https://agentclientprotocol.com/protocol/v1/prompt-turn#cancellation)","type":"object","properties":{"sessionId":{"description":"The ID of the session to cancel operations for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"_meta":{}},"required":["sessionId"],"x-side":"agent","x-method":"session/cancel"};
 
-function validate65(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate68(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.sessionId === undefined) && (missing0 = "sessionId")){
-validate65.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate68.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.sessionId !== undefined){
 if(typeof data.sessionId !== "string"){
-validate65.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate68.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 }
 }
 else {
-validate65.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate68.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate65.errors = vErrors;
+validate68.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate64(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate67(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/CancelNotification" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate65(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate65.errors : vErrors.concat(validate65.errors);
+if(!(validate68(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate68.errors : vErrors.concat(validate68.errors);
 errors = vErrors.length;
 }
-validate64.errors = vErrors;
+validate67.errors = vErrors;
 return errors === 0;
 }
 
-export const WriteTextFileResponse = validate67;
-const schema69 = {"$id":"acp://export/WriteTextFileResponse","$ref":"acp://schema/#/$defs/WriteTextFileResponse"};
-const schema70 = {"description":"Response to `fs/write_text_file`","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"fs/write_text_file"};
+export const WriteTextFileResponse = validate70;
+const schema72 = {"$id":"acp://export/WriteTextFileResponse","$ref":"acp://schema/#/$defs/WriteTextFileResponse"};
+const schema73 = {"description":"Response to `fs/write_text_file`","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"fs/write_text_file"};
 
-function validate67(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate70(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/WriteTextFileResponse" */;
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
 if(errors === _errs0){
 if(!(data && typeof data == "object" && !Array.isArray(data))){
-validate67.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/WriteTextFileResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate70.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/WriteTextFileResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate67.errors = vErrors;
+validate70.errors = vErrors;
 return errors === 0;
 }
 
-export const ReadTextFileResponse = validate68;
-const schema71 = {"$id":"acp://export/ReadTextFileResponse","$ref":"acp://schema/#/$defs/ReadTextFileResponse"};
-const schema72 = {"description":"Response containing the contents of a text file.","type":"object","properties":{"content":{"description":"Content payload returned by this response.","type":"string"},"_meta":{}},"required":["content"],"x-side":"client","x-method":"fs/read_text_file"};
+export const ReadTextFileResponse = validate71;
+const schema74 = {"$id":"acp://export/ReadTextFileResponse","$ref":"acp://schema/#/$defs/ReadTextFileResponse"};
+const schema75 = {"description":"Response containing the contents of a text file.","type":"object","properties":{"content":{"description":"Content payload returned by this response.","type":"string"},"_meta":{}},"required":["content"],"x-side":"client","x-method":"fs/read_text_file"};
 
-function validate68(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate71(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/ReadTextFileResponse" */;
 let vErrors = null;
 let errors = 0;
@@ -3341,64 +3404,64 @@ if(errors === _errs0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.content === undefined) && (missing0 = "content")){
-validate68.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate71.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.content !== undefined){
 if(typeof data.content !== "string"){
-validate68.errors = [{instancePath:instancePath+"/content",schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/properties/content/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate71.errors = [{instancePath:instancePath+"/content",schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/properties/content/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 }
 }
 else {
-validate68.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate71.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate68.errors = vErrors;
+validate71.errors = vErrors;
 return errors === 0;
 }
 
-export const RequestPermissionResponse = validate69;
-const schema73 = {"$id":"acp://export/RequestPermissionResponse","$ref":"acp://schema/#/$defs/RequestPermissionResponse"};
-const schema74 = {"description":"Response to a permission request.","type":"object","properties":{"outcome":{"description":"The user's decision on the permission request.","allOf":[{"$ref":"acp://schema/#/$defs/RequestPermissionOutcome"}]},"_meta":{}},"required":["outcome"],"x-side":"client","x-method":"session/request_permission"};
-const schema75 = {"description":"The outcome of a permission request.","oneOf":[{"description":"The prompt turn was cancelled before the user responded.\n\nWhen a client sends a `session/cancel` notification to cancel an ongoing\nprompt turn, it MUST respond to all pending `session/request_permission`\nrequests with this `cancelled` outcome.\n\nSee protocol docs: [Cancellation](https://agentclientprotocol.com/protocol/v1/prompt-turn#cancellation)","type":"object","properties":{"outcome":{"type":"string","const":"cancelled"}},"required":["outcome"]},{"description":"The user selected one of the provided options.","type":"object","properties":{"outcome":{"type":"string","const":"selected"}},"required":["outcome"],"allOf":[{"$ref":"acp://schema/#/$defs/SelectedPermissionOutcome"}]}],"discriminator":{"propertyName":"outcome"}};
-const schema76 = {"description":"The user selected one of the provided options.","type":"object","properties":{"optionId":{"description":"The ID of the option the user selected.","allOf":[{"$ref":"acp://schema/#/$defs/PermissionOptionId"}]},"_meta":{}},"required":["optionId"]};
-const schema77 = {"description":"Unique identifier for a permission option.","type":"string"};
+export const RequestPermissionResponse = validate72;
+const schema76 = {"$id":"acp://export/RequestPermissionResponse","$ref":"acp://schema/#/$defs/RequestPermissionResponse"};
+const schema77 = {"description":"Response to a permission request.","type":"object","properties":{"outcome":{"description":"The user's decision on the permission request.","allOf":[{"$ref":"acp://schema/#/$defs/RequestPermissionOutcome"}]},"_meta":{}},"required":["outcome"],"x-side":"client","x-method":"session/request_permission"};
+const schema78 = {"description":"The outcome of a permission request.","oneOf":[{"description":"The prompt turn was cancelled before the user responded.\n\nWhen a client sends a `session/cancel` notification to cancel an ongoing\nprompt turn, it MUST respond to all pending `session/request_permission`\nrequests with this `cancelled` outcome.\n\nSee protocol docs: [Cancellation](https://agentclientprotocol.com/protocol/v1/prompt-turn#cancellation)","type":"object","properties":{"outcome":{"type":"string","const":"cancelled"}},"required":["outcome"]},{"description":"The user selected one of the provided options.","type":"object","properties":{"outcome":{"type":"string","const":"selected"}},"required":["outcome"],"allOf":[{"$ref":"acp://schema/#/$defs/SelectedPermissionOutcome"}]}],"discriminator":{"propertyName":"outcome"}};
+const schema79 = {"description":"The user selected one of the provided options.","type":"object","properties":{"optionId":{"description":"The ID of the option the user selected.","allOf":[{"$ref":"acp://schema/#/$defs/PermissionOptionId"}]},"_meta":{}},"required":["optionId"]};
+const schema80 = {"description":"Unique identifier for a permission option.","type":"string"};
 
-function validate72(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate75(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.optionId === undefined) && (missing0 = "optionId")){
-validate72.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate75.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.optionId !== undefined){
 if(typeof data.optionId !== "string"){
-validate72.errors = [{instancePath:instancePath+"/optionId",schemaPath:"acp://schema/#/$defs/PermissionOptionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate75.errors = [{instancePath:instancePath+"/optionId",schemaPath:"acp://schema/#/$defs/PermissionOptionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 }
 }
 else {
-validate72.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate75.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate72.errors = vErrors;
+validate75.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate71(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate74(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
@@ -3461,8 +3524,8 @@ valid0 = true;
 passing0 = 0;
 }
 const _errs5 = errors;
-if(!(validate72(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate72.errors : vErrors.concat(validate72.errors);
+if(!(validate75(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate75.errors : vErrors.concat(validate75.errors);
 errors = vErrors.length;
 }
 if(errors === _errs5){
@@ -3535,7 +3598,7 @@ else {
 vErrors.push(err8);
 }
 errors++;
-validate71.errors = vErrors;
+validate74.errors = vErrors;
 return false;
 }
 else {
@@ -3549,103 +3612,103 @@ vErrors = null;
 }
 }
 }
-validate71.errors = vErrors;
+validate74.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate70(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate73(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.outcome === undefined) && (missing0 = "outcome")){
-validate70.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate73.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.outcome !== undefined){
-if(!(validate71(data.outcome, {instancePath:instancePath+"/outcome",parentData:data,parentDataProperty:"outcome",rootData}))){
-vErrors = vErrors === null ? validate71.errors : vErrors.concat(validate71.errors);
+if(!(validate74(data.outcome, {instancePath:instancePath+"/outcome",parentData:data,parentDataProperty:"outcome",rootData}))){
+vErrors = vErrors === null ? validate74.errors : vErrors.concat(validate74.errors);
 errors = vErrors.length;
 }
 }
 }
 }
 else {
-validate70.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate73.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate70.errors = vErrors;
+validate73.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate69(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate72(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/RequestPermissionResponse" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate70(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate70.errors : vErrors.concat(validate70.errors);
+if(!(validate73(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate73.errors : vErrors.concat(validate73.errors);
 errors = vErrors.length;
 }
-validate69.errors = vErrors;
+validate72.errors = vErrors;
 return errors === 0;
 }
 
-export const CreateTerminalResponse = validate76;
-const schema78 = {"$id":"acp://export/CreateTerminalResponse","$ref":"acp://schema/#/$defs/CreateTerminalResponse"};
-const schema79 = {"description":"Response containing the ID of the created terminal.","type":"object","properties":{"terminalId":{"description":"The unique identifier for the created terminal.","allOf":[{"$ref":"acp://schema/#/$defs/TerminalId"}]},"_meta":{}},"required":["terminalId"],"x-side":"client","x-method":"terminal/create"};
-const schema80 = {"description":"Typed identifier used for terminal values on the wire.","type":"string"};
+export const CreateTerminalResponse = validate79;
+const schema81 = {"$id":"acp://export/CreateTerminalResponse","$ref":"acp://schema/#/$defs/CreateTerminalResponse"};
+const schema82 = {"description":"Response containing the ID of the created terminal.","type":"object","properties":{"terminalId":{"description":"The unique identifier for the created terminal.","allOf":[{"$ref":"acp://schema/#/$defs/TerminalId"}]},"_meta":{}},"required":["terminalId"],"x-side":"client","x-method":"terminal/create"};
+const schema83 = {"description":"Typed identifier used for terminal values on the wire.","type":"string"};
 
-function validate77(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate80(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.terminalId === undefined) && (missing0 = "terminalId")){
-validate77.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate80.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.terminalId !== undefined){
 if(typeof data.terminalId !== "string"){
-validate77.errors = [{instancePath:instancePath+"/terminalId",schemaPath:"acp://schema/#/$defs/TerminalId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate80.errors = [{instancePath:instancePath+"/terminalId",schemaPath:"acp://schema/#/$defs/TerminalId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 }
 }
 else {
-validate77.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate80.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate77.errors = vErrors;
+validate80.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate76(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate79(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/CreateTerminalResponse" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate77(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate77.errors : vErrors.concat(validate77.errors);
+if(!(validate80(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate80.errors : vErrors.concat(validate80.errors);
 errors = vErrors.length;
 }
-validate76.errors = vErrors;
+validate79.errors = vErrors;
 return errors === 0;
 }
 
-export const TerminalOutputResponse = validate79;
-const schema81 = {"$id":"acp://export/TerminalOutputResponse","$ref":"acp://schema/#/$defs/TerminalOutputResponse"};
-const schema82 = {"description":"Response containing the terminal output and exit status.","type":"object","properties":{"output":{"description":"The terminal output captured so far.","type":"string"},"truncated":{"description":"Whether the output was truncated due to byte limits.","type":"boolean"},"exitStatus":{},"_meta":{}},"required":["output","truncated"],"x-side":"client","x-method":"terminal/output"};
+export const TerminalOutputResponse = validate82;
+const schema84 = {"$id":"acp://export/TerminalOutputResponse","$ref":"acp://schema/#/$defs/TerminalOutputResponse"};
+const schema85 = {"description":"Response containing the terminal output and exit status.","type":"object","properties":{"output":{"description":"The terminal output captured so far.","type":"string"},"truncated":{"description":"Whether the output was truncated due to byte limits.","type":"boolean"},"exitStatus":{},"_meta":{}},"required":["output","truncated"],"x-side":"client","x-method":"terminal/output"};
 
-function validate79(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate82(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/TerminalOutputResponse" */;
 let vErrors = null;
 let errors = 0;
@@ -3654,14 +3717,14 @@ if(errors === _errs0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.output === undefined) && (missing0 = "output")) || ((data.truncated === undefined) && (missing0 = "truncated"))){
-validate79.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate82.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.output !== undefined){
 const _errs2 = errors;
 if(typeof data.output !== "string"){
-validate79.errors = [{instancePath:instancePath+"/output",schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/properties/output/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate82.errors = [{instancePath:instancePath+"/output",schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/properties/output/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -3673,7 +3736,7 @@ if(valid1){
 if(data.truncated !== undefined){
 const _errs4 = errors;
 if(typeof data.truncated !== "boolean"){
-validate79.errors = [{instancePath:instancePath+"/truncated",schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/properties/truncated/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate82.errors = [{instancePath:instancePath+"/truncated",schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/properties/truncated/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid1 = _errs4 === errors;
@@ -3685,64 +3748,7 @@ var valid1 = true;
 }
 }
 else {
-validate79.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate79.errors = vErrors;
-return errors === 0;
-}
-
-export const ReleaseTerminalResponse = validate80;
-const schema83 = {"$id":"acp://export/ReleaseTerminalResponse","$ref":"acp://schema/#/$defs/ReleaseTerminalResponse"};
-const schema84 = {"description":"Response to terminal/release method","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"terminal/release"};
-
-function validate80(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="acp://export/ReleaseTerminalResponse" */;
-let vErrors = null;
-let errors = 0;
-const _errs0 = errors;
-if(errors === _errs0){
-if(!(data && typeof data == "object" && !Array.isArray(data))){
-validate80.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReleaseTerminalResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate80.errors = vErrors;
-return errors === 0;
-}
-
-export const WaitForTerminalExitResponse = validate81;
-const schema85 = {"$id":"acp://export/WaitForTerminalExitResponse","$ref":"acp://schema/#/$defs/WaitForTerminalExitResponse"};
-const schema86 = {"description":"Response containing the exit status of a terminal command.","type":"object","properties":{"exitCode":{},"signal":{},"_meta":{}},"x-side":"client","x-method":"terminal/wait_for_exit"};
-
-function validate81(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="acp://export/WaitForTerminalExitResponse" */;
-let vErrors = null;
-let errors = 0;
-const _errs0 = errors;
-if(errors === _errs0){
-if(!(data && typeof data == "object" && !Array.isArray(data))){
-validate81.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/WaitForTerminalExitResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate81.errors = vErrors;
-return errors === 0;
-}
-
-export const KillTerminalResponse = validate82;
-const schema87 = {"$id":"acp://export/KillTerminalResponse","$ref":"acp://schema/#/$defs/KillTerminalResponse"};
-const schema88 = {"description":"Response to `terminal/kill` method","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"terminal/kill"};
-
-function validate82(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="acp://export/KillTerminalResponse" */;
-let vErrors = null;
-let errors = 0;
-const _errs0 = errors;
-if(errors === _errs0){
-if(!(data && typeof data == "object" && !Array.isArray(data))){
-validate82.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/KillTerminalResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate82.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -3750,13 +3756,70 @@ validate82.errors = vErrors;
 return errors === 0;
 }
 
-export const CreateElicitationResponse = validate83;
-const schema89 = {"$id":"acp://export/CreateElicitationResponse","$ref":"acp://schema/#/$defs/CreateElicitationResponse"};
-const schema90 = {"description":"Response from the client to an elicitation request.","type":"object","properties":{"_meta":{}},"anyOf":[{"description":"The user accepted and provided content.","type":"object","properties":{"action":{"type":"string","const":"accept"}},"required":["action"],"allOf":[{"$ref":"acp://schema/#/$defs/ElicitationAcceptAction"}]},{"description":"The user declined the elicitation.","type":"object","properties":{"action":{"type":"string","const":"decline"}},"required":["action"]},{"description":"The elicitation was cancelled.","type":"object","properties":{"action":{"type":"string","const":"cancel"}},"required":["action"]},{"title":"other","description":"Custom or future elicitation action.\n\nValues beginning with `_` are reserved for implementation-specific\nextensions. Unknown values that do not begin with `_` are reserved for\nfuture ACP variants.\n\nAgents that do not understand this action SHOULD preserve the raw\npayload when storing, replaying, proxying, or forwarding elicitation\nresponses. They MUST NOT treat it as a known elicitation action.","type":"object","properties":{"action":{"description":"Custom or future elicitation action.\n\nValues beginning with `_` are reserved for implementation-specific\nextensions. Unknown values that do not begin with `_` are reserved for\nfuture ACP variants.","type":"string"}},"required":["action"],"not":{"anyOf":[{"type":"object","properties":{"action":{"type":"string","const":"accept"}},"required":["action"]},{"type":"object","properties":{"action":{"type":"string","const":"decline"}},"required":["action"]},{"type":"object","properties":{"action":{"type":"string","const":"cancel"}},"required":["action"]}]},"additionalProperties":true}],"x-side":"client","x-method":"elicitation/create"};
-const schema91 = {"description":"The user accepted the elicitation and provided content.","type":"object","properties":{"content":{"description":"The user-provided content, if any, as an object matching the requested schema.","type":["object","null"],"additionalProperties":{"$ref":"acp://schema/#/$defs/ElicitationContentValue"}}}};
-const schema92 = {"description":"Allowed wire representations for `ElicitationContentValue`.","anyOf":[{"title":"String","description":"String value accepted in elicitation response content.","type":"string"},{"title":"Integer","description":"Integer value accepted in elicitation response content.","type":"integer","format":"int64"},{"title":"Number","description":"Number value accepted in elicitation response content.","type":"number","format":"double"},{"title":"Boolean","description":"Boolean value accepted in elicitation response content.","type":"boolean"},{"title":"StringArray","description":"String array value accepted in elicitation response content.","type":"array","items":{"type":"string"}}]};
+export const ReleaseTerminalResponse = validate83;
+const schema86 = {"$id":"acp://export/ReleaseTerminalResponse","$ref":"acp://schema/#/$defs/ReleaseTerminalResponse"};
+const schema87 = {"description":"Response to terminal/release method","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"terminal/release"};
+
+function validate83(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="acp://export/ReleaseTerminalResponse" */;
+let vErrors = null;
+let errors = 0;
+const _errs0 = errors;
+if(errors === _errs0){
+if(!(data && typeof data == "object" && !Array.isArray(data))){
+validate83.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReleaseTerminalResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate83.errors = vErrors;
+return errors === 0;
+}
+
+export const WaitForTerminalExitResponse = validate84;
+const schema88 = {"$id":"acp://export/WaitForTerminalExitResponse","$ref":"acp://schema/#/$defs/WaitForTerminalExitResponse"};
+const schema89 = {"description":"Response containing the exit status of a terminal command.","type":"object","properties":{"exitCode":{},"signal":{},"_meta":{}},"x-side":"client","x-method":"terminal/wait_for_exit"};
+
+function validate84(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="acp://export/WaitForTerminalExitResponse" */;
+let vErrors = null;
+let errors = 0;
+const _errs0 = errors;
+if(errors === _errs0){
+if(!(data && typeof data == "object" && !Array.isArray(data))){
+validate84.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/WaitForTerminalExitResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate84.errors = vErrors;
+return errors === 0;
+}
+
+export const KillTerminalResponse = validate85;
+const schema90 = {"$id":"acp://export/KillTerminalResponse","$ref":"acp://schema/#/$defs/KillTerminalResponse"};
+const schema91 = {"description":"Response to `terminal/kill` method","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"terminal/kill"};
 
 function validate85(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="acp://export/KillTerminalResponse" */;
+let vErrors = null;
+let errors = 0;
+const _errs0 = errors;
+if(errors === _errs0){
+if(!(data && typeof data == "object" && !Array.isArray(data))){
+validate85.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/KillTerminalResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate85.errors = vErrors;
+return errors === 0;
+}
+
+export const CreateElicitationResponse = validate86;
+const schema92 = {"$id":"acp://export/CreateElicitationResponse","$ref":"acp://schema/#/$defs/CreateElicitationResponse"};
+const schema93 = {"description":"Response from the client to an elicitation request.","type":"object","properties":{"_meta":{}},"anyOf":[{"description":"The user accepted and provided content.","type":"object","properties":{"action":{"type":"string","const":"accept"}},"required":["action"],"allOf":[{"$ref":"acp://schema/#/$defs/ElicitationAcceptAction"}]},{"description":"The user declined the elicitation.","type":"object","properties":{"action":{"type":"string","const":"decline"}},"required":["action"]},{"description":"The elicitation was cancelled.","type":"object","properties":{"action":{"type":"string","const":"cancel"}},"required":["action"]},{"title":"other","description":"Custom or future elicitation action.\n\nValues beginning with `_` are reserved for implementation-specific\nextensions. Unknown values that do not begin with `_` are reserved for\nfuture ACP variants.\n\nAgents that do not understand this action SHOULD preserve the raw\npayload when storing, replaying, proxying, or forwarding elicitation\nresponses. They MUST NOT treat it as a known elicitation action.","type":"object","properties":{"action":{"description":"Custom or future elicitation action.\n\nValues beginning with `_` are reserved for implementation-specific\nextensions. Unknown values that do not begin with `_` are reserved for\nfuture ACP variants.","type":"string"}},"required":["action"],"not":{"anyOf":[{"type":"object","properties":{"action":{"type":"string","const":"accept"}},"required":["action"]},{"type":"object","properties":{"action":{"type":"string","const":"decline"}},"required":["action"]},{"type":"object","properties":{"action":{"type":"string","const":"cancel"}},"required":["action"]}]},"additionalProperties":true}],"x-side":"client","x-method":"elicitation/create"};
+const schema94 = {"description":"The user accepted the elicitation and provided content.","type":"object","properties":{"content":{"description":"The user-provided content, if any, as an object matching the requested schema.","type":["object","null"],"additionalProperties":{"$ref":"acp://schema/#/$defs/ElicitationContentValue"}}}};
+const schema95 = {"description":"Allowed wire representations for `ElicitationContentValue`.","anyOf":[{"title":"String","description":"String value accepted in elicitation response content.","type":"string"},{"title":"Integer","description":"Integer value accepted in elicitation response content.","type":"integer","format":"int64"},{"title":"Number","description":"Number value accepted in elicitation response content.","type":"number","format":"double"},{"title":"Boolean","description":"Boolean value accepted in elicitation response content.","type":"boolean"},{"title":"StringArray","description":"String array value accepted in elicitation response content.","type":"array","items":{"type":"string"}}]};
+
+function validate88(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -3765,7 +3828,7 @@ if(data.content !== undefined){
 let data0 = data.content;
 const _errs1 = errors;
 if((!(data0 && typeof data0 == "object" && !Array.isArray(data0))) && (data0 !== null)){
-validate85.errors = [{instancePath:instancePath+"/content",schemaPath:"#/properties/content/type",keyword:"type",params:{type: schema91.properties.content.type},message:"must be object,null"}];
+validate88.errors = [{instancePath:instancePath+"/content",schemaPath:"#/properties/content/type",keyword:"type",params:{type: schema94.properties.content.type},message:"must be object,null"}];
 return false;
 }
 if(errors === _errs1){
@@ -3882,7 +3945,7 @@ else {
 vErrors.push(err6);
 }
 errors++;
-validate85.errors = vErrors;
+validate88.errors = vErrors;
 return false;
 }
 else {
@@ -3906,23 +3969,23 @@ break;
 }
 }
 else {
-validate85.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate88.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate85.errors = vErrors;
+validate88.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate84(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate87(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 const _errs1 = errors;
 let valid0 = false;
 const _errs2 = errors;
-if(!(validate85(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate85.errors : vErrors.concat(validate85.errors);
+if(!(validate88(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate88.errors : vErrors.concat(validate88.errors);
 errors = vErrors.length;
 }
 if(errors === _errs2){
@@ -4350,7 +4413,7 @@ else {
 vErrors.push(err29);
 }
 errors++;
-validate84.errors = vErrors;
+validate87.errors = vErrors;
 return false;
 }
 else {
@@ -4366,23 +4429,23 @@ vErrors = null;
 }
 if(errors === 0){
 if(!(data && typeof data == "object" && !Array.isArray(data))){
-validate84.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate87.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate84.errors = vErrors;
+validate87.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate83(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate86(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/CreateElicitationResponse" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate84(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate84.errors : vErrors.concat(validate84.errors);
+if(!(validate87(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate87.errors : vErrors.concat(validate87.errors);
 errors = vErrors.length;
 }
-validate83.errors = vErrors;
+validate86.errors = vErrors;
 return errors === 0;
 }

@@ -46,6 +46,11 @@ export const ACP_METHOD_NEEDS = {
    * has joined.
    */
   "session/close": ["session:read"],
+  /**
+   * Renames a session, which does not have to be open. The response has the stored title: one line of at most 200 characters. An empty
+   * title fails with `INVALID_MESSAGE`.
+   */
+  "session/set_title": ["session:write"],
   /** Changes the mode of a session's agent. Starts the agent if necessary. */
   "session/set_mode": ["session:write"],
   /** Changes an option of a session's agent. Starts the agent if necessary. */

@@ -2,7 +2,17 @@ import { homedir } from "node:os";
 import type { Observed } from "../../conformance/record/relay/recording.ts";
 import { session } from "../../conformance/record/testing/conversations.ts";
 import { agentConversations, asEcho, asPlayback, commandPrompt, repeatedPrompt } from "./agents.ts";
-import { PYTHON_WITH_AGENT, withAcpx, withCli, withConsole, withDriver, withPython, withToken, withTypeScript } from "./clients.ts";
+import {
+  PYTHON_WITH_AGENT,
+  withAcpSdk,
+  withAcpx,
+  withCli,
+  withConsole,
+  withDriver,
+  withPython,
+  withToken,
+  withTypeScript,
+} from "./clients.ts";
 import { CONCORDANCE_CONVERSATIONS } from "./concordance.ts";
 import { type Conversation, packageName, withFields, withReceivedFields } from "./conversation.ts";
 import { REST_FLOWS } from "./rest-flows.ts";
@@ -48,6 +58,13 @@ export const CONVERSATIONS: readonly Conversation[] = [
     trace: "An ACP client prompts the demo agent, and gives it a permission.",
     covers: ["ACP-RPC-2", "ACP-PROMPT-1"],
     run: (url) => withAcpx(url),
+    adapt: withoutFolder,
+  },
+  {
+    id: "acp/recorded/title",
+    trace: "An ACP client creates a session, and gives it a title.",
+    covers: ["ACP-SESSION-4"],
+    run: withAcpSdk,
     adapt: withoutFolder,
   },
   {

@@ -97,7 +97,8 @@ model AcpUpdateMeta {
 
   /**
    * Event that the gateway reports with this update. Only in an `agent_thought_chunk` that the gateway wrote, not the agent.
-   * `project.unavailable` is not an event, and is in an `agent_message_chunk`: the agent cannot see the editor's project.
+   * `project.unavailable` is not an event, and is in an `agent_message_chunk`: the agent cannot see the editor's project. So is
+   * `mcp_server.failed` for the editor's servers that the gateway has omitted.
    * `session/load` does not replay such updates.
    */
   notice?: AcpNotice;

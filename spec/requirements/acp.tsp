@@ -59,6 +59,9 @@ enum AcpRules {
   /** `session/list` lists the sessions of the tenant, and `session/close` leaves one; `session/delete` deletes one. */
   `ACP-SESSION-3`,
 
+  /** `session/set_title` renames a session and responds with the stored title; an empty title is -32602, and changes nothing. */
+  `ACP-SESSION-4`,
+
   /** `session/prompt` runs a turn: its updates come before its answer, which tells the stop reason. */
   `ACP-PROMPT-1`,
 

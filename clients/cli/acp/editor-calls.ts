@@ -26,6 +26,7 @@ const NEEDS_NOTHING_OPEN: ReadonlySet<string> = new Set([
   "session/load",
   "session/resume",
   "session/delete",
+  "session/set_title",
   "config/subscribe",
   "config/unsubscribe",
 ]);

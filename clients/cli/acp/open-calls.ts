@@ -55,6 +55,7 @@ const REPEATABLE: ReadonlySet<string> = new Set([
   "session/list",
   "session/delete",
   "session/close",
+  "session/set_title",
   "session/set_mode",
   "session/set_config_option",
   // The gateway recognizes it by its clientTurnId.

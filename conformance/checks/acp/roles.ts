@@ -25,6 +25,7 @@ function paramsOf(method: string, sessionId: string): JsonObject {
     "session/load": { sessionId, ...opening },
     "session/resume": { sessionId, ...opening },
     "session/list": {},
+    "session/set_title": { sessionId, title: "Renamed" },
     "session/set_mode": { sessionId, modeId: "auto" },
     "session/set_config_option": { sessionId, configId: "greeting", value: "good-day" },
     "session/prompt": { sessionId, prompt: textPrompt("/plan") },

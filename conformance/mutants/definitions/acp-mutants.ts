@@ -60,6 +60,9 @@ export const ACP_MUTANTS: readonly Mutant[] = [
       },
     };
   }),
+  onServerFrame({ name: "acp-other-title", rule: "ACP-SESSION-4", about: "Responds with a title that it has not stored." }, (frame) =>
+    isObject(frame["result"]) && frame["result"]["title"] !== undefined ? changed(frame, { result: { title: "Other" } }) : frame,
+  ),
   onServerFrame({ name: "acp-cancel-completes", rule: "ACP-CANCEL-1", about: "A cancelled prompt reports `end_turn`." }, (frame) =>
     isObject(frame["result"]) && frame["result"]["stopReason"] === "cancelled"
       ? changed(frame, { result: { ...frame["result"], stopReason: "end_turn" } })

@@ -44,6 +44,14 @@ test("plans and usage are told as they come", async () => {
   expect(second.of("usage.updated")).toMatchObject([{ inputTokens: 700, cost: { amount: "0.5" } }]);
 });
 
+test("a plan in Markdown is said at the end of its turn, and a compaction is a tool call", async () => {
+  const plan = { sessionUpdate: "plan_update", plan: { type: "markdown", planId: "p", content: "Steps" } };
+  const compaction = { sessionUpdate: "compaction_update", compactionId: "c", status: "completed" };
+  const agent = await startTestAgent();
+  expect((await play(agent, `updates ${JSON.stringify([compaction])}`)).of("tool_call_start")).toMatchObject([{ toolName: "compact" }]);
+  for (let turn = 0; turn < 2; turn++) expect((await play(agent, `updates ${JSON.stringify([plan])}`)).saidText).toBe("Steps");
+});
+
 test("an edit is a start, a call with its input, a file with its new version, and a result with the difference", async () => {
   const agent = await startTestAgent();
   const { recorded } = await play(agent, "edit src/a.txt hello");

@@ -46,8 +46,10 @@ import { LoggedSubagents } from "./session/logged-subagents.ts";
 import { Quota } from "./session/quota.ts";
 import { deleteSessions } from "./session/session-deletion.ts";
 import { TurnRunner } from "./turn-runner.ts";
+import { Compactions, completesCompaction } from "./updates/compactions.ts";
 import { keepLargeMedia } from "./updates/content-blocks.ts";
 import { EventMapper } from "./updates/event-mapper.ts";
+import type { ShownChecklist } from "./updates/plans.ts";
 import { ResumedUsage } from "./updates/resumed-usage.ts";
 import { SessionReports } from "./updates/session-reports.ts";
 import { SubagentSessions } from "./updates/subagent-sessions.ts";
@@ -101,6 +103,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
   readonly #log: AgentLog;
   readonly #usage = new UsageMeter();
   readonly #unfinished: UnfinishedCalls = new Map();
+  readonly #checklist: ShownChecklist = {};
+  readonly #compactions = new Compactions();
   readonly #earlierTerminals = new Set<string>();
   readonly #setup: AgentSetup;
   readonly #reports: SessionReports;
@@ -354,6 +358,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
       usage: this.#usage,
       now,
       unfinished: this.#unfinished,
+      checklist: this.#checklist,
       terminals,
       onCommandLeft,
     });
@@ -469,7 +474,9 @@ export class AcpInstance implements AgentInstance, RequestContext {
     if (this.sessionId !== null && sessionId !== this.sessionId && !this.subagents.has(sessionId)) return;
     // Until its first turn, an agent may replay the states of its former process.
     if ((this.#turn ?? this.#lastTurn) !== null) this.#signals.update(fieldsOf(update), sessionId !== this.sessionId);
-    for (const converted of this.subagents.convert(sessionId, update)) this.#handle(this.#failure.shown(converted));
+    for (const converted of this.subagents.convert(sessionId, this.#compactions.convert(update)))
+      this.#handle(this.#failure.shown(converted));
+    if (this.#turn !== null && sessionId === this.sessionId && completesCompaction(fieldsOf(update))) this.#restorer?.forgetInstructions();
   }
 
   #rawMessage(message: Fields): void {

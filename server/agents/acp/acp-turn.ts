@@ -125,6 +125,7 @@ export class AcpTurn {
   async askUser(withdrawn: AbortSignal, ask: (signal: AbortSignal) => Promise<RequestAnswer>): Promise<RequestAnswer | null> {
     const signal = AbortSignal.any([withdrawn, this.#requests.signal]);
     if (signal.aborted) return null;
+    this.mapper.showPlan();
     const { promise, resolve } = Promise.withResolvers<null>();
     signal.addEventListener("abort", () => resolve(null), { once: true });
     if (this.#openRequests === 0) this.#askedAt = performance.now();
@@ -191,6 +192,7 @@ export class AcpTurn {
   end(reason: string): void {
     this.cancelRequests();
     this.terminalOwners.close();
+    this.mapper.showPlan();
     this.mapper.endToolCalls(reason);
   }
 

@@ -10,6 +10,8 @@ const ACTIVITY: ReadonlySet<unknown> = new Set([
   "tool_call",
   "tool_call_update",
   "plan",
+  "plan_update",
+  "plan_removed",
   SUBAGENT_REQUEST,
 ]);
 

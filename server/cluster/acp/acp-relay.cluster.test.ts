@@ -86,6 +86,8 @@ test("one connection works in sessions of three gateways: lists, turns, requests
   agents.context?.settingsChanged(scriptedSettings());
   await raw.result("session/set_mode", { sessionId: atC, modeId: "plan" });
   await editor.update(atC, "current_mode_update", ({ currentModeId }) => currentModeId === "plan");
+  await raw.result("session/set_title", { sessionId: atC, title: "Renamed" });
+  await editor.update(atC, "session_info_update", ({ title }) => title === "Renamed");
   await raw.result("config/set", { scope: "session", sessionId: atC, key: "colour", value: "red" });
   await editor.agent.request(session.close, { sessionId: atC });
   expect((await refusal(prompt(editor, atC, "closed"))).name).toBe("INVALID_STATE");

@@ -62,6 +62,7 @@ export class AcpCalls {
       "session/list": (params: acp.ListSessionsRequest, caller) => sessions.list(params, caller),
       "session/delete": (params: acp.DeleteSessionRequest, caller) => sessions.delete(params, caller),
       "session/close": (params: acp.CloseSessionRequest, caller) => sessions.close(params, caller),
+      "session/set_title": (params: acp.SetSessionTitleRequest, caller) => sessions.setTitle(params, caller),
       "session/set_mode": (params: acp.SetSessionModeRequest, caller) => sessions.setMode(params, caller),
       "session/set_config_option": (params: acp.SetSessionConfigOptionRequest, caller) => sessions.setConfigOption(params, caller),
       "session/prompt": (params: acp.PromptRequest, caller, cancelled) => prompts.prompt(params, caller, cancelled),

@@ -1,4 +1,4 @@
-import type { DurableEvent } from "../../../generated/gateway/types.ts";
+import type { AcpNotice, DurableEvent } from "../../../generated/gateway/types.ts";
 import type { Committed } from "../../../packages/event-log/event-log.ts";
 import { type EventSource, planReplay, Replay, type ReplayPlan } from "../../../packages/event-log/replay.ts";
 import { payloads } from "../../../packages/event-log/text-frame.ts";
@@ -39,8 +39,8 @@ export interface OpenOptions {
   readonly cursor: { readonly afterSeq?: number; readonly epoch?: string };
   /** Whether to replay the user's messages as well, because the client does not know the session. */
   readonly isLoad: boolean;
-  /** Explanation why the agent cannot see the client's folder. */
-  readonly notice?: string | null;
+  /** Explanations of what the agent lacks, such as the client's folder. */
+  readonly notices?: Readonly<Partial<Record<AcpNotice, string | null>>>;
 }
 
 /** Result of opening a session. */
@@ -70,7 +70,7 @@ export class AcpSession implements Subscriber {
   readonly #options: AcpSessionOptions;
   #subscription: Subscription | null = null;
   #isClosed = false;
-  #notice: string | null = null;
+  #notices: [kind: string, text: string | null | undefined][] = [];
   /** Sequence number of the last handled event. */
   #position = 0;
   /** Parts of the log that a replay omits, because their turns were rewound. */
@@ -103,14 +103,14 @@ export class AcpSession implements Subscriber {
    * @throws GatewayError INVALID_STATE if the client has left in the meantime
    * @throws Error if the log cannot be read
    */
-  async open({ cwd, cursor, isLoad, notice }: OpenOptions): Promise<OpenResult> {
+  async open({ cwd, cursor, isLoad, notices = {} }: OpenOptions): Promise<OpenResult> {
     const { session, client, broadcaster, events } = this.#options;
     this.#assertOpen();
     // Access may have been withdrawn since the request.
     visibleTo(this.userId, session);
     this.#unsubscribe();
     this.cwd = cwd;
-    this.#notice = notice ?? null;
+    this.#notices = Object.entries(notices);
     // No event is appended before the next `await`, so snapshot, cursor and subscription are consistent.
     const snapshot = session.snapshot();
     const plan = planReplay(cursor, snapshot);
@@ -143,13 +143,13 @@ export class AcpSession implements Subscriber {
     return { resume: plan.resume, epoch: snapshot.epoch, lastSeq: Math.max(snapshot.lastSeq, this.#position) };
   }
 
-  /** Explains once why the agent cannot see the client's folder. It is a message, because editors collapse thoughts. */
-  sendNotice(): void {
-    if (this.#notice === null) return;
-    const content = { type: "text" as const, text: `${this.#notice}\n\n` };
-    this.#notice = null;
-    const update = { sessionUpdate: "agent_message_chunk", content, _meta: { notice: "project.unavailable" } };
-    this.#options.client.update(this.session.record.id, update);
+  /** Explains once what the agent lacks. The notices are messages, because editors collapse thoughts. */
+  sendNotices(): void {
+    for (const [notice, text] of this.#notices.splice(0)) {
+      if (!text) continue;
+      const update = { sessionUpdate: "agent_message_chunk", content: { type: "text", text: `${text}\n\n` }, _meta: { notice } };
+      this.#options.client.update(this.session.record.id, update);
+    }
   }
 
   /** Whether the client can answer a question or permission request. */

@@ -45,8 +45,8 @@ export class AgentMethods {
       agentCapabilities: {
         loadSession: true,
         promptCapabilities: { image: true, audio: true, embeddedContext: true },
-        mcpCapabilities: { http: false, sse: false },
-        sessionCapabilities: { list: {}, resume: {}, close: {}, ...(mayDelete ? { delete: {} } : {}) },
+        mcpCapabilities: { http: true, sse: true },
+        sessionCapabilities: { list: {}, resume: {}, close: {}, title: {}, ...(mayDelete ? { delete: {} } : {}) },
         ...(devMode ? {} : { auth: { logout: {} } }),
       },
       authMethods: client.membership === null ? [TOKEN_METHOD] : [],

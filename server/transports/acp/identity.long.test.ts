@@ -182,6 +182,7 @@ test("a viewer reads, and neither creates nor prompts nor answers", async () => 
   for (const [method, params] of [
     ["session/prompt", { sessionId, prompt: PROMPT }],
     ["session/set_mode", { sessionId, modeId: "auto" }],
+    ["session/set_title", { sessionId, title: "Mine" }],
   ] as const) {
     expect(await viewer.refusal(method, params)).toBe("FORBIDDEN");
   }

@@ -1,7 +1,9 @@
 import { ERROR_CODES } from "../../../generated/gateway/error-codes.ts";
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpErrorData } from "../../../generated/gateway/types.ts";
 import { type CallId, errorFrame } from "../../../generated/runtime/rpc.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { truncate } from "../../core/security/error-message.ts";
 import { fieldsOf, isRecord } from "../../core/util/objects.ts";
 import { isLegible, parseJson, parseJsonInSlices, salvage } from "../pipeline/decode.ts";
 
@@ -79,8 +81,13 @@ function isCallId(id: unknown): id is CallId {
   return id === null || Number.isSafeInteger(id);
 }
 
-/** Serializes an error response. */
+/** Serializes an error response. Editors show only its message, so a general one is replaced by the first invalid field and its rule. */
 export function rejectionFrame(id: CallId, { code, message, data }: GatewayError): string {
   const errorData: AcpErrorData = { code, ...data };
-  return errorFrame(id, JSON.stringify({ code: ERROR_CODES[code].rpcCode, message, data: errorData }));
+  const [detail] = data.details ?? [];
+  const isGeneral = detail !== undefined && /not match (its|the) schema/.test(message);
+  const shown = isGeneral
+    ? truncate(`Invalid parameters: ${`${detail.path} ${detail.message}`.trim()}.`, LIMITS.errorMessageLength)
+    : message;
+  return errorFrame(id, JSON.stringify({ code: ERROR_CODES[code].rpcCode, message: shown, data: errorData }));
 }

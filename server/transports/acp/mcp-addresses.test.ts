@@ -1,23 +1,26 @@
 import { type McpServer, methods } from "@agentclientprotocol/sdk";
 import { expect, test } from "vitest";
-import { checkMcpAddresses } from "../../agents/mcp/mcp-addresses.ts";
-import { CWD, refusal, scriptedSession } from "./testing/acp-gateway.ts";
+import { checkMcpUrls, permittedMcpServers } from "../../agents/mcp/mcp-addresses.ts";
+import { CWD, prompt, scriptedSession } from "./testing/acp-gateway.ts";
 
 const at = (url: string): McpServer => ({ type: "http", name: "tools", url, headers: [] });
+const LOCAL: McpServer = { name: "local", command: "x", args: [], env: [] };
 
 const ADDRESSES: Readonly<Record<string, string[]>> = { "inner.test": ["127.0.0.2"], "mixed.test": ["127.0.0.1", "127.0.0.2"] };
 const resolve = async (host: string) => (ADDRESSES[host] ?? []).map((address) => ({ address, family: 4 }));
-const check = (url: string) => checkMcpAddresses([{ name: "local", command: "x", args: [], env: [] }, at(url)], ["127.0.0.1"], resolve);
+const check = (url: string) => permittedMcpServers([LOCAL, at(url)], ["127.0.0.1"], resolve);
 
 test.each(["http://127.0.0.2", "http://0x7f000002", "http://[::1]", "https://inner.test", "https://mixed.test", "file:///x", "tools"])(
-  "an MCP server at %s is rejected",
+  "an MCP server at %s is omitted if an editor passes it, and otherwise rejected",
   async (url) => {
-    await expect(check(url)).rejects.toMatchObject({ code: "INVALID_MESSAGE", data: { details: [{ path: "/mcpServers/1/url" }] } });
+    expect(await check(url)).toEqual({ servers: [LOCAL], notice: expect.stringContaining("The MCP server tools") });
+    const checked = checkMcpUrls([{ url, path: "/url" }], ["127.0.0.1"], resolve);
+    await expect(checked).rejects.toMatchObject({ code: "INVALID_MESSAGE", data: { details: [{ path: "/url" }] } });
   },
 );
 
 test.each(["http://127.0.0.1:3000/mcp", "https://unknown.test"])("an MCP server at %s is accepted", async (url) => {
-  await expect(check(url)).resolves.toBeUndefined();
+  expect(await check(url)).toEqual({ servers: [LOCAL, at(url)], notice: null });
 });
 
 test("dev mode permits an MCP server on loopback", async () => {
@@ -27,16 +30,25 @@ test("dev mode permits an MCP server on loopback", async () => {
   expect(agents.context).toMatchObject({ mcpServers, launchSettings: { networks: ["127.0.0.0/8", "::1"] } });
 });
 
-test("production rejects it wherever a session opens, and creates no session", async () => {
-  const token = "acme~ada";
-  const { editor, sessionId } = await scriptedSession({ token }, { withTokens: true });
-  const params = { sessionId, cwd: CWD, mcpServers: [at("http://localhost:3000/mcp")] };
+test("production opens the session without it, and the next answer says so once", async () => {
+  const { editor, agents } = await scriptedSession({ token: "acme~ada" }, { withTokens: true });
+  const params = { cwd: CWD, mcpServers: [LOCAL, at("http://localhost:3000/mcp")], _meta: { agentType: "scripted" } };
   const { session } = methods.agent;
-  for (const method of [session.new, session.load, session.resume]) {
-    const { name, data } = await refusal(editor.agent.request(method, params));
-    expect([name, JSON.stringify(data)], method).toEqual(["INVALID_MESSAGE", expect.stringContaining("WEBHOOK_ALLOW")]);
+  const { sessionId } = await editor.agent.request(methods.agent.session.new, params);
+  expect(agents.context?.mcpServers).toEqual([LOCAL]);
+  const noticesAfterTurn = async () => {
+    const answered = prompt(editor, sessionId, "go");
+    (await agents.next()).complete();
+    await answered;
+    return editor.updates(sessionId).filter(({ _meta }) => _meta?.["notice"] === "mcp_server.failed");
+  };
+  expect(await noticesAfterTurn()).toMatchObject([{ content: { text: expect.stringMatching(/server tools .*WEBHOOK_ALLOW/) } }]);
+  expect(await noticesAfterTurn()).toHaveLength(1);
+  for (const [index, method] of [session.load, session.resume].entries()) {
+    await editor.agent.request(method, { ...params, sessionId });
+    expect(await noticesAfterTurn(), method).toHaveLength(index + 2);
+    expect(agents.context?.mcpServers).toEqual([LOCAL]);
   }
-  expect((await editor.agent.request(session.list, {})).sessions).toHaveLength(1);
 });
 
 test("keys of _meta that the spec does not define give a session neither servers nor settings", async () => {

@@ -39,7 +39,7 @@ export class PromptMethods {
       await this.#sessions.clear(conversation, view, caller);
       return { stopReason: "end_turn" };
     }
-    view.sendNotice();
+    view.sendNotices();
     const naming = this.#sessions.nameAfter(input.text, session, caller);
     // The client gets the new name before any output of the turn.
     const { end, duplicate } = await view.prompts.run(input, cancelled, naming);

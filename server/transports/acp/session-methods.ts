@@ -12,6 +12,8 @@ import type {
   SetSessionConfigOptionRequest,
   SetSessionConfigOptionResponse,
   SetSessionModeRequest,
+  SetSessionTitleRequest,
+  SetSessionTitleResponse,
 } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
@@ -20,12 +22,13 @@ import { jsonBytes } from "../../../generated/runtime/validation.ts";
 import type { EventSource } from "../../../packages/event-log/replay.ts";
 import { withClear } from "../../../packages/text-files/clear-command.ts";
 import type { Catalogues } from "../../agents/catalogue.ts";
-import { checkMcpAddresses } from "../../agents/mcp/mcp-addresses.ts";
+import { permittedMcpServers } from "../../agents/mcp/mcp-addresses.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { canonicalId, type SessionFinder } from "../../core/request/authorize.ts";
 import { Call } from "../../core/request/call.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
+import { truncate } from "../../core/security/error-message.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import type { ConversationsService } from "../../sessions/api/conversations-service.ts";
 import type { SessionsService } from "../../sessions/api/sessions-service.ts";
@@ -82,7 +85,7 @@ export class SessionMethods {
     caller.client.countSessionCall();
     const { sessions, catalogues } = this.#options;
     checkOpenParams(params);
-    await checkMcpAddresses(params.mcpServers ?? [], this.#options.mcpNetworks);
+    const mcp = await permittedMcpServers(params.mcpServers ?? [], this.#options.mcpNetworks);
     // Other keys of `_meta` are not validated, and must not reach the session.
     const {
       agentType = (await catalogues.of(caller.member.tenantId)).defaultType(),
@@ -101,9 +104,10 @@ export class SessionMethods {
     );
     const session = await this.find(caller, created.id);
     try {
-      session.mcpServers = params.mcpServers ?? [];
+      session.mcpServers = mcp.servers;
       if (!session.isHeld) await session.agent.activate();
-      const opened = await this.#open(session, caller, { cwd: params.cwd, cursor: {}, isLoad: false, notice });
+      const notices = { "project.unavailable": notice, "mcp_server.failed": mcp.notice };
+      const opened = await this.#open(session, caller, { cwd: params.cwd, cursor: {}, isLoad: false, notices });
       return { sessionId: created.id, ...settingsFields(session, caller), _meta: openResultMeta(session, opened) };
     } catch (error) {
       // Delete the session, because the client does not know its ID and cannot use it.
@@ -162,6 +166,21 @@ export class SessionMethods {
     return {};
   }
 
+  /** Renames a session. Joins the lines of the title, and shortens it to the length of a name. */
+  async setTitle({ sessionId, title }: SetSessionTitleRequest, caller: AcpCaller): Promise<SetSessionTitleResponse> {
+    const session = await this.find(caller, sessionId);
+    const name = truncate(
+      title
+        .toWellFormed()
+        .replace(/[\s\p{Cc}]+/gu, " ")
+        .trim(),
+      SCALARS.SessionName.maxLength,
+    );
+    if (name === "") throw invalidField("/title", "must not be empty");
+    await this.#options.sessions.renameSession({ type: "rename_session", sessionId: session.record.id, name }, this.#call(caller, session));
+    return { title: name };
+  }
+
   async setMode({ sessionId, modeId }: SetSessionModeRequest, caller: AcpCaller): Promise<object> {
     const session = await this.find(caller, sessionId);
     await session.scope.admit({ membership: caller.member });
@@ -198,15 +217,18 @@ export class SessionMethods {
     how: Omit<OpenOptions, "cwd">,
   ): Promise<LoadSessionResponse> {
     checkOpenParams(params);
-    if (caller.member.may("session:write")) await checkMcpAddresses(params.mcpServers ?? [], this.#options.mcpNetworks);
+    const offered = caller.member.may("session:write") ? (params.mcpServers ?? []) : [];
+    const mcp = await permittedMcpServers(offered, this.#options.mcpNetworks);
     const session = await this.find(caller, params.sessionId);
     const { inPlaceFolder, agentType } = session.record;
     const { projects } = this.#options;
     const notice = how.isLoad && inPlaceFolder === null ? await projects.noticeOnLoad(caller.member.tenantId, agentType) : null;
-    const activation = this.#activate(session, caller, params.mcpServers ?? []);
-    const opened = await this.#open(session, caller, { ...how, cwd: params.cwd, notice });
-    // A client that resumes from a cursor already knows the agent's settings and does not have to wait for it.
-    if (how.isLoad || how.cursor.afterSeq === undefined) await activation;
+    const activation = this.#activate(session, caller, mcp.servers);
+    // A client that resumes from a cursor already knows the omitted servers and the agent's settings, and does not have to wait.
+    const isNew = how.isLoad || how.cursor.afterSeq === undefined;
+    const notices = { "project.unavailable": notice, "mcp_server.failed": isNew ? mcp.notice : null };
+    const opened = await this.#open(session, caller, { ...how, cwd: params.cwd, notices });
+    if (isNew) await activation;
     return { ...settingsFields(session, caller), _meta: openResultMeta(session, opened) };
   }
 

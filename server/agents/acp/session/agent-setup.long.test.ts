@@ -163,7 +163,11 @@ test("a list of options that has no end is cut short, and the agent works", asyn
 
 test("an agent is told that it may offer switches", async () => {
   const { run } = await start({});
-  expect(JSON.parse((await run("capabilities")).saidText)).toMatchObject({ session: { configOptions: { boolean: {} } }, subagents: {} });
+  expect(JSON.parse((await run("capabilities")).saidText)).toMatchObject({
+    plan: {},
+    session: { compaction: {}, configOptions: { boolean: {} } },
+    subagents: {},
+  });
 });
 
 const STDIO = { name: "files", command: "/bin/files", args: ["-v"], env: [{ name: "TOKEN", value: "secret" }] };

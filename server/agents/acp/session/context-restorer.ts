@@ -89,7 +89,7 @@ export class ContextRestorer {
     this.#store();
   }
 
-  /** Receives the tokens in the agent's context. ACP has no other sign of a summary that the agent writes by itself. */
+  /** Receives the tokens in the agent's context. Some agents give no other sign of a summary that they write by themselves. */
   contextUsed(tokens: unknown): void {
     if (typeof tokens !== "number" || tokens <= 0) return;
     if (tokens < this.#contextTokens / 2) this.forgetInstructions();

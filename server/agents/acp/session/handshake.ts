@@ -34,7 +34,8 @@ import type { Authentication } from "./authentication.ts";
 export const CAPABILITIES: ClientCapabilities = {
   fs: { readTextFile: true, writeTextFile: true },
   terminal: true,
-  session: { configOptions: { boolean: {} }, notices: {} },
+  session: { configOptions: { boolean: {} }, notices: {}, compaction: {} },
+  plan: {},
   elicitation: { form: {} },
 };
 

@@ -226,6 +226,32 @@ test("a plan is always whole; what an agent leaves out of a step is filled in", 
   ]);
 });
 
+const checklist = (planId: string, more = {}) => ({
+  sessionUpdate: "plan_update",
+  plan: { type: "items", planId, entries: [{ content: planId }] },
+  ...more,
+});
+const markdown = (content: string) => ({ sessionUpdate: "plan_update", plan: { type: "markdown", planId: "m", content } });
+const removal = (planId: string) => ({ sessionUpdate: "plan_removed", planId });
+
+test("the agent's latest checklist is the plan until it is removed, also one of a former process", () => {
+  const ofSubagent = checklist("sub", { _meta: { claudeCode: { parentToolUseId: "t" } } });
+  expect(map(removal("former"), checklist("a"), checklist("b"), ofSubagent, removal("a"), removal("b"))).toMatchObject([
+    { type: "plan.updated", entries: [] },
+    { entries: [{ content: "a" }] },
+    { entries: [{ content: "b" }] },
+    { entries: [] },
+  ]);
+});
+
+test("a plan in Markdown is said once and whole, before the agent acts, unless it was removed or its approval has shown it", () => {
+  const chunk = { sessionUpdate: "agent_message_chunk", content: text("Hi") };
+  const said = (...updates: object[]) => map(...updates, call()).flatMap((event) => (event.type === "text" ? event.text : []));
+  expect(said(markdown("# A"), chunk, markdown("# A\nB"), call(), markdown("# A\nB"))).toEqual(["Hi", "# A\nB"]);
+  expect(said(markdown("# A"), removal("m"))).toEqual([]);
+  expect(said(call({ rawInput: { plan: "# A\n" } }), markdown("# A"))).toEqual([]);
+});
+
 test("usage is told as the meter counts it", () => {
   const { mapper, output } = mapping();
   mapper.update({ sessionUpdate: "usage_update", used: 10, size: 100, cost: { amount: 0.5, currency: "USD" } });

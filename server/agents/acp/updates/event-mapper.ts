@@ -1,16 +1,14 @@
-import type { PlanEntry } from "../../../../generated/gateway/types.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { type Fields, isRecord, objectsIn, textField } from "../../../core/util/objects.ts";
+import { type Fields, isRecord, textField } from "../../../core/util/objects.ts";
 import type { AgentPermission, TextDetail, TurnOutput } from "../../runtime/agent-runtime.ts";
 import { blockMedia, blockText } from "./content-blocks.ts";
+import { Plans, type ShownChecklist } from "./plans.ts";
 import type { PossibleOwner, TerminalOwners } from "./terminal-owners.ts";
 import { parentCallId, ToolCalls, type UnfinishedCalls } from "./tool-calls.ts";
 import { SUBAGENT_REQUEST, type UsageMeter } from "./usage-meter.ts";
 
 /** Maximum length of a message ID, in code points. */
 const ID_LENGTH = 256;
-const PRIORITIES: Readonly<Record<PlanEntry["priority"], true>> = { high: true, medium: true, low: true };
-const STATUSES: Readonly<Record<PlanEntry["status"], true>> = { pending: true, in_progress: true, completed: true };
 
 export interface EventMapperOptions {
   /** Absolute path of the workspace. */
@@ -21,6 +19,8 @@ export interface EventMapperOptions {
   readonly now: () => number;
   /** Shared by all turns of an agent. */
   readonly unfinished?: UnfinishedCalls;
+  /** Shared by all turns of an agent. */
+  readonly checklist?: ShownChecklist;
   /** Called for each command that the agent leaves running after the turn. */
   readonly onCommandLeft?: (toolCallId: string, title: string | undefined) => void;
   /** Receives the terminals that tool calls show. */
@@ -36,11 +36,13 @@ export interface EventMapperOptions {
 export class EventMapper {
   readonly #options: EventMapperOptions;
   readonly #toolCalls: ToolCalls;
+  readonly #plans: Plans;
   /** The first chunk of the turn's text; null once other text or a tool call has followed. */
   #onlyChunk: Fields | null | undefined;
 
   constructor(options: EventMapperOptions) {
-    const { root, output, now, unfinished = new Map(), terminals } = options;
+    const { root, output, now, unfinished = new Map(), terminals, checklist = {} } = options;
+    this.#plans = new Plans(output, checklist);
     this.#options = options;
     this.#toolCalls = new ToolCalls(root, (event) => output.emit(event), now, unfinished, terminals);
   }
@@ -62,11 +64,14 @@ export class EventMapper {
       case "tool_call":
       case "tool_call_update":
         this.#onlyChunk = null;
+        if (parent === undefined) this.#plans.toolCall(update);
         this.#toolCalls.update(update);
         if (parent === undefined && (update["status"] === "completed" || update["status"] === "failed")) usage.toolEnded();
         break;
       case "plan":
-        if (Array.isArray(update["entries"])) output.emit({ type: "plan.updated", entries: planEntries(update["entries"]) });
+      case "plan_update":
+      case "plan_removed":
+        if (parent === undefined) this.#plans.update(update);
         break;
       case "usage_update":
       case SUBAGENT_REQUEST: {
@@ -79,8 +84,14 @@ export class EventMapper {
 
   /** Handles the tool call of a permission request. Returns the details to show to the user. */
   toolCall(fields: Fields): Omit<AgentPermission, "options"> | undefined {
+    this.#plans.toolCall(fields);
     this.#toolCalls.update(fields, true);
     return this.#toolCalls.describe(fields);
+  }
+
+  /** See `Plans.showDraft`. */
+  showPlan(): void {
+    this.#plans.showDraft();
   }
 
   /** Claude Code's adapter sends the whole output of a command such as `/context` as two messages. The second one is dropped. */
@@ -138,19 +149,4 @@ export class EventMapper {
   endToolCalls(message: string): void {
     this.#toolCalls.endAll(message);
   }
-}
-
-function planEntries(entries: unknown): PlanEntry[] {
-  return objectsIn(entries).flatMap(({ content, priority, status }) => {
-    if (typeof content !== "string") return [];
-    return [{ content, priority: isPriority(priority) ? priority : "medium", status: isStatus(status) ? status : "pending" }];
-  });
-}
-
-function isPriority(value: unknown): value is PlanEntry["priority"] {
-  return typeof value === "string" && Object.hasOwn(PRIORITIES, value);
-}
-
-function isStatus(value: unknown): value is PlanEntry["status"] {
-  return typeof value === "string" && Object.hasOwn(STATUSES, value);
 }

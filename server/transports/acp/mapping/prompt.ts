@@ -157,13 +157,18 @@ class PromptReader {
   /** Applies the same limits as for turns that are started over REST. */
   #check(text: string): void {
     if (SessionsRunTurn_body({ text, attachments: this.#attachments })) return;
-    throw this.#rejection(explain(SessionsRunTurn_body.errors)[0]);
+    throw this.#rejection(text, explain(SessionsRunTurn_body.errors)[0]);
   }
 
   /** Converts a validation error of the turn to one of the prompt's content blocks. */
-  #rejection(detail = { path: "", message: "is not valid" }): GatewayError {
+  #rejection(text: string, detail = { path: "", message: "is not valid" }): GatewayError {
+    const { maxLength } = SCALARS.Prompt;
     const [, attachment, field = ""] = ATTACHMENT.exec(detail.path) ?? [];
     if (attachment !== undefined) return invalidField(`/prompt/${this.#origins[Number(attachment)]}`, `${field} ${detail.message}`.trim());
+    if (detail.path === "/text" && codePoints(text) > maxLength) {
+      const summary = `The prompt has ${codePoints(text)} characters, and exceeds the maximum of ${maxLength}. Attach long texts as files.`;
+      return invalidField("/prompt", detail.message, summary);
+    }
     return invalidField("/prompt", detail.path === "/attachments" ? `attachments ${detail.message}` : detail.message);
   }
 }

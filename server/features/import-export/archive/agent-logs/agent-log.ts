@@ -1,3 +1,4 @@
+import { COMPACTION_CALL } from "../../../../agents/acp/updates/compactions.ts";
 import { type Fields, fieldsOf } from "../../../../core/util/objects.ts";
 import { joinedText, type Message, mergedByTime, type OmitParts, type ToolPart } from "../conversations/conversation.ts";
 import type { Checkout, LogProduct } from "../session-source.ts";
@@ -34,11 +35,9 @@ export interface LogHeader {
   readonly base?: { readonly id: string; readonly end: number };
 }
 
-export const COMPACTION = "compact";
-
 /** Returns the call that shows a compaction. The summary is empty if the log has it only encrypted. */
 export function compaction(summary: string): ToolPart {
-  return { type: "tool", name: COMPACTION, title: "Compact the conversation", kind: "think", input: null, result: { text: summary } };
+  return { type: "tool", ...COMPACTION_CALL, input: null, result: { text: summary } };
 }
 
 /** Returns a path relative to the agent's folder, as events have it. Paths outside of it stay absolute. */

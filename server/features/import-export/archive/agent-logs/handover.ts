@@ -1,8 +1,9 @@
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
+import { COMPACTION_CALL } from "../../../../agents/acp/updates/compactions.ts";
 import { truncate } from "../../../../core/security/error-message.ts";
 import { promptTitle } from "../../../../sessions/session-naming.ts";
 import { joinedText, type Message, type Part } from "../conversations/conversation.ts";
-import { COMPACTION, callsOf } from "./agent-log.ts";
+import { callsOf } from "./agent-log.ts";
 
 /** Maximum lengths of the sections, in code points. Together they fit into the instructions of a session. */
 const LENGTHS = { folder: 500, files: 3000, request: 2000, summary: 13_000 };
@@ -17,7 +18,7 @@ const PLAN_PREFACE = /^(Implement the following plan:|A previous agent produced 
  */
 export function handover(messages: readonly Message[], folder: string): string {
   const calls = callsOf(messages);
-  const summary = calls.findLast(({ name, result }) => name === COMPACTION && result?.text)?.result?.text ?? "";
+  const summary = calls.findLast(({ name, result }) => name === COMPACTION_CALL.name && result?.text)?.result?.text ?? "";
   const texts = [...messages.map(({ parts }) => joinedText(parts)), ...calls.map(({ title = "" }) => title)];
   const isLong = texts.reduce((sum, text) => sum + Buffer.byteLength(text), 0) > LIMITS.retoldBytes / 4;
   return [

@@ -22,6 +22,8 @@ message per frame, at most `acpFrameBytes`. The same protocol is available over 
 `session/load` or `session/resume`. The `requestId` in `_meta` identifies a request across connections.
 - The client that started a turn serves the agent's file and terminal requests, as far as its capabilities allow. Once another
 user sends guidance to the turn or answers one of its requests, the gateway serves them instead.
+- `mcpServers` may have the transports stdio, HTTP and SSE. A server whose host is neither public nor in a network of `WEBHOOK_ALLOW`
+is omitted, and the answer to the next prompt names it. An agent gets only the servers whose transport it supports.
 - For a user without write permission, a session opens without starting its agent, and `mcpServers` is ignored.
 - Errors carry the name of the error code in `error.data.code`, together with its details.
 - Over HTTP, `session/prompt`, `session/cancel`, `session/set_mode`, `session/set_config_option` and `session/close` need the header
