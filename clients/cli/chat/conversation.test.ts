@@ -80,6 +80,17 @@ test("a turn of someone else is printed with its text, and takes the place of th
   expect(asked()).toBeNull();
 });
 
+test("the history ends with a plan that has open steps", async () => {
+  const { connection, conversation, printed, wait } = await converse();
+  connection.send({ ...delta(1), type: "plan.updated", entries: [{ content: "Test it", priority: "low", status: "pending" }] });
+  await wait(() => printed() !== "");
+  const plan = printed();
+  conversation.line("/history");
+  const { ref } = await connection.next("get_history");
+  connection.send({ type: "history", ref, sessionId: SESSION_ID, messages: [], nextBeforeSeq: null });
+  await wait(() => printed() === `${plan}No messages yet.\n${plan}`);
+});
+
 test("a line that is typed while a turn runs is the next turn, and the place in the queue is told", async () => {
   const { connection, conversation, printed, wait } = await converse();
   connection.send(started(1, "theirs"));

@@ -16,7 +16,7 @@ import { pauseText } from "../../shared/pause-text.ts";
 import { backgroundText } from "../../shared/turn-text.ts";
 import { isYes } from "../confirmation.ts";
 import { errorText } from "../failure.ts";
-import { retryLine } from "../format/format-event.ts";
+import { formatEvent, retryLine } from "../format/format-event.ts";
 import { formatFileContent, formatFiles, formatHistory, formatSessions } from "../format/listings.ts";
 import { formatMarkdown } from "../format/markdown.ts";
 import { type Question, questionOf } from "../format/question.ts";
@@ -109,6 +109,7 @@ export class Conversation {
     if (isJoined && activeTurn === null) this.#execute({ kind: "history" });
     this.#renderState = { ...this.#renderState, view: advance(EMPTY_VIEW, [this.#session.snapshot]) };
     if (activeTurn !== null) {
+      this.#printOpenPlan();
       this.#printLine(this.#style("dim", "A turn is running. Its output so far:"));
       this.#print(agentText(this.#renderState, activeTurn.separatedText ?? activeTurn.text, this.#renderOptions));
       if (activeTurn.retry !== undefined) this.#printLine(retryLine(activeTurn.retry, Date.now(), this.#style));
@@ -357,6 +358,12 @@ export class Conversation {
     else this.#printLine(this.#style("dim", "Nothing was rewound."));
   }
 
+  /** Prints the agent's plan, unless all of its steps are completed. */
+  #printOpenPlan(): void {
+    const { view } = this.#renderState;
+    if (view.plan?.entries.some(({ status }) => status !== "completed")) this.#printLine(formatEvent(view.plan, view, this.#style));
+  }
+
   /** Prints the latest messages, and the work that has not ended. */
   async #showHistory(): Promise<void> {
     const { session } = this.#session.snapshot;
@@ -366,6 +373,7 @@ export class Conversation {
     ]);
     const formatText = this.#screen.interactive ? (text: string) => formatMarkdown(text, this.#style, this.#screen.width) : harmless;
     this.#printLine(formatHistory(messages, this.#style, session.cwd, formatText));
+    this.#printOpenPlan();
     const { pause, background } = activityOf(session);
     if (background !== undefined) this.#printLine(this.#style("cyan", harmless(backgroundText(background))));
     if (pause !== undefined) this.#printPause(pause);

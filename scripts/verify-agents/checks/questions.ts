@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { choiceQuestions, readChoiceAnswer } from "../../../packages/text-files/schema-choices.ts";
 import { QUESTION_OPTIONS } from "../rig/observed-session.ts";
-import { wasSent } from "../rig/scripted-session.ts";
+import { completionOf, wasSent } from "../rig/scripted-session.ts";
 import type { Checks } from "./check.ts";
 
-/** Checks for the agents that ask questions: Claude Code and Codex. */
+/** Checks for the agents that ask questions and write plans: Claude Code and Codex. */
 export const QUESTION_CHECKS: Checks = {
   async "a question has explained options, and takes the user's own words"(session, { agent, model }) {
     const explanations: unknown[] = [];
@@ -19,6 +19,19 @@ export const QUESTION_CHECKS: Checks = {
     assert.deepEqual(explanations, [agent === "codex" ? "Alias" : "Keeps the old name working."]);
     await session.run();
     assert(wasSent(model, "Drop the field"), "The model did not get the answer.");
+  },
+
+  async "a written plan and a compaction are each shown once"(session, { agent, client }) {
+    const [sessionId, plan] = [session.id, "Rename the field."];
+    await session.run();
+    if (agent === "codex") await client.setOption({ sessionId, optionId: "collaboration_mode", value: "plan" });
+    else await client.setMode({ sessionId, modeId: "plan" });
+    const { end } = await session.run([agent === "codex" ? { say: `<proposed_plan>\n${plan}\n</proposed_plan>` } : { plan }]);
+    // Claude Code's plan is only in its request for approval.
+    assert.equal(end.finalText.split(plan).length - 1, agent === "codex" ? 1 : 0);
+    const { events } = await completionOf(await session.joined.runTurn("/compact"));
+    const calls = events.flatMap((event) => (event.type === "tool_call_start" ? event.toolName : []));
+    assert.deepEqual([calls, events.some(({ type }) => type === "tool_result")], [["compact"], true]);
   },
 };
 
