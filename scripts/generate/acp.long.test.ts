@@ -69,6 +69,7 @@ const SAMPLES: Record<string, object[]> = {
   NewSessionRequest: [OPENING, { cwd: "/", mcpServers: [] }],
   LoadSessionRequest: [{ sessionId, ...OPENING }],
   ListSessionsRequest: [{}, { cwd: "/home/maria", cursor: "c", _meta }],
+  SetSessionTitleRequest: [{ sessionId, title: "Login", _meta }],
   DeleteSessionRequest: [{ sessionId, _meta }],
   ResumeSessionRequest: [
     { sessionId, ...OPENING },

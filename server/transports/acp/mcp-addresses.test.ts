@@ -32,9 +32,9 @@ test("dev mode permits an MCP server on loopback", async () => {
 
 test("production opens the session without it, and the next answer says so once", async () => {
   const { editor, agents } = await scriptedSession({ token: "acme~ada" }, { withTokens: true });
-  const params = { cwd: CWD, mcpServers: [LOCAL, at("http://localhost:3000/mcp")], _meta: { agentType: "scripted" } };
+  const params = { cwd: CWD, mcpServers: [LOCAL, at("http://localhost:3000/mcp")] };
   const { session } = methods.agent;
-  const { sessionId } = await editor.agent.request(methods.agent.session.new, params);
+  const { sessionId } = await editor.agent.request(session.new, { ...params, _meta: { agentType: "scripted" } });
   expect(agents.context?.mcpServers).toEqual([LOCAL]);
   const noticesAfterTurn = async () => {
     const answered = prompt(editor, sessionId, "go");
