@@ -247,7 +247,7 @@ test("the agent's latest checklist is the plan until it is removed, also one of 
 test("a plan in Markdown is said once and whole, before the agent acts, unless it was removed or its approval has shown it", () => {
   const chunk = { sessionUpdate: "agent_message_chunk", content: text("Hi") };
   const said = (...updates: object[]) => map(...updates, call()).flatMap((event) => (event.type === "text" ? event.text : []));
-  expect(said(markdown("# A"), chunk, markdown("# A\nB"), call(), markdown("# A\nB"))).toEqual(["Hi", "# A\nB"]);
+  expect(said(markdown("# A"), chunk, markdown("# A\nB"), call(), markdown("# A\nB"))).toEqual(["Hi# A\nB"]);
   expect(said(markdown("# A"), removal("m"))).toEqual([]);
   expect(said(call({ rawInput: { plan: "# A\n" } }), markdown("# A"))).toEqual([]);
 });
