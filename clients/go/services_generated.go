@@ -3049,7 +3049,8 @@ func (s *PersonalSignedInAgentsService) Delete(ctx context.Context, agentType st
 // SignedInAgentsService has the endpoints of Client.SignedInAgents.
 type SignedInAgentsService struct{ client *Client }
 
-// List lists the agents that operators have signed in for all tenants. Omits sign-ins in the home folder of the gateway's user.
+// List lists the sign-ins of an operator. In development mode, these are the gateway's, without those in the home folder of its user. On a
+// team's server, they are the unused ones, and the caller's personal ones of other agents.
 //
 // `GET /api/v1/signed-in-agents`.
 func (s *SignedInAgentsService) List(ctx context.Context, params SignedInAgentsListParams, options ...CallOption) (*SignedInAgentPage, error) {
@@ -3061,11 +3062,19 @@ func (s *SignedInAgentsService) ListAll(ctx context.Context, params SignedInAgen
 	return items[*SignedInAgent](ctx, s.client, &call{route: "GET /api/v1/signed-in-agents", params: params, statuses: []int{200}, options: options})
 }
 
-// Delete signs an agent out for all tenants. Deletes the stored sign-in, without revoking it at the provider.
+// Delete signs an agent out. Deletes the sign-in that the list has, without revoking it at the provider.
 //
 // `DELETE /api/v1/signed-in-agents/{agentType}`.
 func (s *SignedInAgentsService) Delete(ctx context.Context, agentType string, options ...CallOption) error {
 	return perform(ctx, s.client, &call{route: "DELETE /api/v1/signed-in-agents/{agentType}", path: []any{agentType}, statuses: []int{204}, options: options})
+}
+
+// Claim makes an unused sign-in the caller's personal one in their tenant. Fails with `FORBIDDEN` if the operators' journal shows that somebody
+// else has made it. Fails with `CONFLICT` if the caller has a personal sign-in of the agent, and in development mode.
+//
+// `POST /api/v1/signed-in-agents/{agentType}/claim`.
+func (s *SignedInAgentsService) Claim(ctx context.Context, agentType string, options ...CallOption) error {
+	return perform(ctx, s.client, &call{route: "POST /api/v1/signed-in-agents/{agentType}/claim", path: []any{agentType}, statuses: []int{204}, options: options})
 }
 
 // InvitationsService has the endpoints of Client.Invitations.

@@ -694,7 +694,7 @@ const (
 )
 
 // SandboxExceptionKind: Kind of an exception: `network` for the machine's network, `agent_folder` for a folder that the agent's entry names in place of a home
-// folder, `shared_sign_in` for a sign-in that is stored for all tenants, `exempt_agent` for another agent that runs without a sandbox,
+// folder, `exempt_agent` for another agent that runs without a sandbox,
 // `unknown_gateway` for a gateway of the cluster that has not reported its state. Later versions may add others.
 type SandboxExceptionKind = string
 
@@ -702,7 +702,6 @@ type SandboxExceptionKind = string
 const (
 	SandboxExceptionKindNetwork        = "network"
 	SandboxExceptionKindAgentFolder    = "agent_folder"
-	SandboxExceptionKindSharedSignIn   = "shared_sign_in"
 	SandboxExceptionKindExemptAgent    = "exempt_agent"
 	SandboxExceptionKindUnknownGateway = "unknown_gateway"
 )
@@ -7935,7 +7934,7 @@ type AgentSandbox struct {
 // SandboxException: A reason why sessions with a sandbox are not fully isolated.
 type SandboxException struct {
 	// Kind of an exception: `network` for the machine's network, `agent_folder` for a folder that the agent's entry names in place of a home
-	// folder, `shared_sign_in` for a sign-in that is stored for all tenants, `exempt_agent` for another agent that runs without a sandbox,
+	// folder, `exempt_agent` for another agent that runs without a sandbox,
 	// `unknown_gateway` for a gateway of the cluster that has not reported its state. Later versions may add others.
 	Kind SandboxExceptionKind `json:"kind"`
 	// Description of the exception and its reason.
@@ -8145,17 +8144,16 @@ type AgentSignInRequest struct {
 // AgentSignIn: A sign-in of an agent's program at its provider.
 //
 // An agent can sign in if it sends or prints a link, but not by a method that needs a full terminal. It signs in within its sandbox, so
-// `SANDBOX_HOSTS` has to permit its provider. The gateway stores neither the link nor the code. All operators can see those of a sign-in
-// for all tenants, and everyone in a session sees as whom Claude Code or Codex is signed in.
+// `SANDBOX_HOSTS` has to permit its provider. The gateway stores neither the link nor the code. Everyone in a session sees as whom
+// Claude Code or Codex is signed in.
 //
 // The gateway stores the files of a sign-in for all gateways of a cluster. On a disk, only the gateway's user can read them. For agents
 // other than Claude Code, Codex and Gemini CLI, it stores up to 32 text files from the home folder, with 256 KiB in all. A personal sign-in
 // fails if the agent keeps it elsewhere. Signing out applies from the next turn.
 //
-// Nothing in a session's copy of a shared sign-in goes back to the original. While an agent uses a sign-in of Claude Code or ChatGPT, the
-// gateway refreshes it from 15 minutes before its expiry. If it cannot reach the provider or write to the sign-in's folder, it logs
-// `updating a sign-in failed` and retries each minute. Sign in again if a provider revokes a token early. With Gemini CLI and other
-// providers of OpenCode, each session refreshes its own copy. With other agents, the sessions of a tenant refresh the tenant's copy.
+// A sign-in serves one person. Only the agent's program refreshes its tokens, in the session's copy. The gateway passes them on to the stored
+// sign-in and to the other sessions of that person. If the tokens expire within five minutes, sessions wait with their start or prompt
+// until one of them has refreshed, for up to 20 seconds each.
 type AgentSignIn struct {
 	// ID of the sign-in.
 	ID string `json:"id"`
@@ -10112,6 +10110,8 @@ type SignedInAgent struct {
 	AgentType string `json:"agentType"`
 	// Time of the sign-in. The gateway does not know whether the provider still accepts it.
 	SignedInAt time.Time `json:"signedInAt"`
+	// True on a team's server for a sign-in that version 0.4.0 or earlier has stored for all tenants. No session uses it.
+	IsUnused *bool `json:"isUnused,omitzero"`
 }
 
 // SignedInAgentsListParams: Parameters of `GET /api/v1/signed-in-agents`.

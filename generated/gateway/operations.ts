@@ -3131,6 +3131,12 @@ export interface SignedInAgentsDeleteInput {
 
 export type SignedInAgentsDeleteResult = { status: 204 };
 
+export interface SignedInAgentsClaimInput {
+  agentType: AgentType;
+}
+
+export type SignedInAgentsClaimResult = { status: 204 };
+
 export interface InvitationsListInput {
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
   limit: number;
@@ -5735,11 +5741,20 @@ export interface PersonalSignedInAgentsOperations<Call> {
 }
 
 export interface SignedInAgentsOperations<Call> {
-  /** Lists the agents that operators have signed in for all tenants. Omits sign-ins in the home folder of the gateway's user. */
+  /**
+   * Lists the sign-ins of an operator. In development mode, these are the gateway's, without those in the home folder of its user. On a
+   * team's server, they are the unused ones, and the caller's personal ones of other agents.
+   */
   readonly list: (input: SignedInAgentsListInput, call: Call) => Promise<SignedInAgentsListResult>;
 
-  /** Signs an agent out for all tenants. Deletes the stored sign-in, without revoking it at the provider. */
+  /** Signs an agent out. Deletes the sign-in that the list has, without revoking it at the provider. */
   readonly delete: (input: SignedInAgentsDeleteInput, call: Call) => Promise<SignedInAgentsDeleteResult>;
+
+  /**
+   * Makes an unused sign-in the caller's personal one in their tenant. Fails with `FORBIDDEN` if the operators' journal shows that somebody
+   * else has made it. Fails with `CONFLICT` if the caller has a personal sign-in of the agent, and in development mode.
+   */
+  readonly claim: (input: SignedInAgentsClaimInput, call: Call) => Promise<SignedInAgentsClaimResult>;
 }
 
 export interface InvitationsOperations<Call> {

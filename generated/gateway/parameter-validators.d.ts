@@ -372,6 +372,7 @@ export declare const PersonalSignedInAgentsList_query: Validator;
 export declare const PersonalSignedInAgentsDelete_path: Validator;
 export declare const SignedInAgentsList_query: Validator;
 export declare const SignedInAgentsDelete_path: Validator;
+export declare const SignedInAgentsClaim_path: Validator;
 export declare const InvitationsList_query: Validator;
 export declare const InvitationsDelete_path: Validator;
 export declare const InvitationsAccept_path: Validator;

@@ -371,6 +371,7 @@ export const PersonalSignedInAgentsList_query = validate_5e24f24b2cd1;
 export const PersonalSignedInAgentsDelete_path = validate_b27e091cc0bf;
 export const SignedInAgentsList_query = validate_5e24f24b2cd1;
 export const SignedInAgentsDelete_path = validate_b27e091cc0bf;
+export const SignedInAgentsClaim_path = validate_b27e091cc0bf;
 export const InvitationsList_query = validate_5e24f24b2cd1;
 export const InvitationsDelete_path = validate_3a2c85be3395;
 export const InvitationsAccept_path = validate_3a2c85be3395;

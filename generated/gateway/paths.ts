@@ -267,6 +267,7 @@ export const PATHS = {
   "PersonalSignedInAgents.delete": "/api/v1/me/signed-in-agents/{agentType}",
   "SignedInAgents.list": "/api/v1/signed-in-agents",
   "SignedInAgents.delete": "/api/v1/signed-in-agents/{agentType}",
+  "SignedInAgents.claim": "/api/v1/signed-in-agents/{agentType}/claim",
   "Invitations.list": "/api/v1/invitations",
   "Invitations.create": "/api/v1/invitations",
   "Invitations.delete": "/api/v1/invitations/{invitationId}",

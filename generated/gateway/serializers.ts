@@ -2572,7 +2572,9 @@ export function serializeUnreadableSecret(value: UnreadableSecret): string {
 }
 
 export function serializeSignedInAgent(value: SignedInAgent): string {
-  return "{\"agentType\":" + JSON.stringify(value.agentType) + ",\"signedInAt\":\"" + value.signedInAt + "\"}";
+  let json = "{\"agentType\":" + JSON.stringify(value.agentType) + ",\"signedInAt\":\"" + value.signedInAt + "\"";
+  if (value.isUnused !== undefined) json += ",\"isUnused\":" + value.isUnused;
+  return json + "}";
 }
 
 export function serializeInvitation(value: Invitation): string {

@@ -1069,7 +1069,7 @@ export interface AgentSandbox {
  * exists while the agent runs, and after a crash until its next start. A key that a known agent has stored is removed when it exits.
  *
  * If the entry names a folder in `HOME`, `CODEX_HOME`, `CLAUDE_CONFIG_DIR`, `GEMINI_CLI_HOME` or an `XDG_` variable, a sandbox gets a
- * private one in its place. That has the settings, hooks and plugins of known agents, and their sign-in unless `SANDBOX` is `required`.
+ * private one in its place. That has the settings, hooks and plugins of known agents, and their key unless `SANDBOX` is `required`.
  *
  * A hook's missing program fails the turn only if the hook guards tool calls, and a command in the background never does. Hooks that a
  * session can change make nothing readable. An unknown program has the hooks of all known agents.
@@ -1081,7 +1081,8 @@ export interface AgentSandbox {
  * An agent's package for `npx` is updated daily unless it has an exact version. A global package takes precedence, and `npx --no` selects
  * that of the workspace. Each session installs it itself if the entry names several packages or a URL.
  *
- * Refreshed tokens go back from a session's home only to a personal sign-in, and to the developer's own files in development mode. For an
+ * Only the developer's sessions receive a subscription from the gateway's home, or from a folder that the entry names. If that has one,
+ * other sessions receive none of the keys there either. Refreshed tokens go back from a session's home to the sign-in of its owner. For an
  * entry with `authMethod`, a key that an agent has stored in the gateway's home is not copied, because it may be another tenant's.
  */
 export interface AgentSandboxSettings {
@@ -1180,17 +1181,16 @@ export interface AgentSettingsPatch {
  * A sign-in of an agent's program at its provider.
  *
  * An agent can sign in if it sends or prints a link, but not by a method that needs a full terminal. It signs in within its sandbox, so
- * `SANDBOX_HOSTS` has to permit its provider. The gateway stores neither the link nor the code. All operators can see those of a sign-in
- * for all tenants, and everyone in a session sees as whom Claude Code or Codex is signed in.
+ * `SANDBOX_HOSTS` has to permit its provider. The gateway stores neither the link nor the code. Everyone in a session sees as whom
+ * Claude Code or Codex is signed in.
  *
  * The gateway stores the files of a sign-in for all gateways of a cluster. On a disk, only the gateway's user can read them. For agents
  * other than Claude Code, Codex and Gemini CLI, it stores up to 32 text files from the home folder, with 256 KiB in all. A personal sign-in
  * fails if the agent keeps it elsewhere. Signing out applies from the next turn.
  *
- * Nothing in a session's copy of a shared sign-in goes back to the original. While an agent uses a sign-in of Claude Code or ChatGPT, the
- * gateway refreshes it from 15 minutes before its expiry. If it cannot reach the provider or write to the sign-in's folder, it logs
- * `updating a sign-in failed` and retries each minute. Sign in again if a provider revokes a token early. With Gemini CLI and other
- * providers of OpenCode, each session refreshes its own copy. With other agents, the sessions of a tenant refresh the tenant's copy.
+ * A sign-in serves one person. Only the agent's program refreshes its tokens, in the session's copy. The gateway passes them on to the stored
+ * sign-in and to the other sessions of that person. If the tokens expire within five minutes, sessions wait with their start or prompt
+ * until one of them has refreshed, for up to 20 seconds each.
  */
 export interface AgentSignIn {
   /** ID of the sign-in. */
@@ -10619,10 +10619,10 @@ export interface SandboxException {
 
 /**
  * Kind of an exception: `network` for the machine's network, `agent_folder` for a folder that the agent's entry names in place of a home
- * folder, `shared_sign_in` for a sign-in that is stored for all tenants, `exempt_agent` for another agent that runs without a sandbox,
+ * folder, `exempt_agent` for another agent that runs without a sandbox,
  * `unknown_gateway` for a gateway of the cluster that has not reported its state. Later versions may add others.
  */
-export type SandboxExceptionKind = string | "network" | "agent_folder" | "shared_sign_in" | "exempt_agent" | "unknown_gateway";
+export type SandboxExceptionKind = string | "network" | "agent_folder" | "exempt_agent" | "unknown_gateway";
 
 /** The sandbox is ready. */
 export interface SandboxInit {
@@ -11732,6 +11732,8 @@ export interface SignedInAgent {
   agentType: AgentType;
   /** Time of the sign-in. The gateway does not know whether the provider still accepts it. */
   signedInAt: Instant;
+  /** True on a team's server for a sign-in that version 0.4.0 or earlier has stored for all tenants. No session uses it. */
+  isUnused?: boolean;
 }
 
 /** A page of signed-in agents, by agent type. */

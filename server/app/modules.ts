@@ -139,7 +139,8 @@ export async function createModules(core: Core, port: number, connections: () =>
   const githubRepositories = github.service;
   const clusterStore = shared?.configStore ?? null;
   const settings = settingsModule(contextOf("settings"), { parts, recorder, repositories: githubRepositories, clusterStore });
-  const credentials = credentialsModule(contextOf("credentials"), { parts, people, settings });
+  const developerTenant = config.devMode ? DEVELOPER.tenantId : null;
+  const credentials = credentialsModule(contextOf("credentials"), { parts, people, settings, developerTenant });
   // Before skills and credentials, whose launch settings add to the files of the repository.
   const repositories = repositoriesModule(contextOf("repositories"), {
     people,
@@ -153,7 +154,6 @@ export async function createModules(core: Core, port: number, connections: () =>
   parts.launchSettings.add(credentials.provide);
   const agents = agentsModule(contextOf("agents"), { parts, credentials, billing });
   const setup = setupModule(contextOf("setup"), { parts, credentials });
-  const developerTenant = config.devMode ? DEVELOPER.tenantId : null;
   const sessions = sessionsModule(contextOf("sessions"), {
     parts,
     people,

@@ -10,8 +10,6 @@ import { groupExceptions, SandboxPolicy } from "../agents/sandbox/policy/sandbox
 import { type SandboxSupport, testSandboxSupport } from "../agents/sandbox/policy/sandbox-support.ts";
 import { type Config, ConfigError } from "../core/config/environment.ts";
 import type { Logger } from "../core/observability/logger.ts";
-import { Layout } from "../core/storage/data-folder/layout.ts";
-import { agentsSignedInForAll } from "../features/credentials/sign-in-store.ts";
 import type { Core } from "./core.ts";
 import { hiddenPaths } from "./hidden-paths.ts";
 
@@ -52,10 +50,8 @@ export async function sandboxPolicyOf(
   for (const [agentType, entry] of config.sandbox.mode === "off" ? [] : catalogue.entries) {
     if (await startsContainers(entry, searchPath)) containerAgents.push(agentType);
   }
-  const signedInAgents = () => agentsSignedInForAll(new Layout(config.cluster?.filesDir ?? config.dataDir));
   return new SandboxPolicy({
     ...facts,
-    signedInAgents,
     config: config.sandbox,
     devMode: config.devMode,
     catalogue,

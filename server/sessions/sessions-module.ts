@@ -2,7 +2,6 @@ import { randomUUID } from "node:crypto";
 import type { Holding } from "../../generated/gateway/types.ts";
 import { isProgram } from "../agents/agent-problems.ts";
 import { AgentsOperations, type AgentWriter } from "../agents/agents-operations.ts";
-import { refreshableFiles, shareSignIn } from "../agents/home/shared-sign-ins.ts";
 import { knownAgentOf } from "../agents/known-agents.ts";
 import { clusterStates } from "../agents/sandbox/policy/cluster-states.ts";
 import { sandboxInstructions } from "../agents/sandbox/sandbox-instructions.ts";
@@ -59,7 +58,6 @@ import type { SessionParts } from "./session-parts.ts";
 import type { PreparedRepositories } from "./session-repositories.ts";
 import { AgentSignIns, AgentSignInsOperations, type SignInKeeper } from "./sign-ins/agent-sign-ins.ts";
 import { runSignIn, type SignInRunOptions } from "./sign-ins/run-sign-in.ts";
-import { SharedRefresh } from "./sign-ins/shared-refresh.ts";
 
 /** Services of sessions that other modules use. */
 export interface Sessions extends SessionParts {
@@ -121,23 +119,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     now,
     logger,
   });
-  const filesInUse = async () => {
-    const used = new Set((await directory.all()).map(({ record }) => record.agentType));
-    return (await signInKeeper.list(null)).flatMap(({ agentType, folder }) => {
-      const entry = catalogue.entries.get(agentType);
-      return entry?.runtime === "acp" && used.has(agentType) ? refreshableFiles(folder, entry) : [];
-    });
-  };
-  const refresh = new SharedRefresh({ storage, gateways, logger, filesInUse });
-  const homes = new SessionHomes({
-    share: async (file, entry, tenantId) => refresh.takeOver(await shareSignIn(file, entry, tenantId, storage.files.keys)),
-    layout,
-    catalogue,
-    developerTenant,
-    env: process.env,
-    now,
-    logger,
-  });
+  const homes = new SessionHomes({ layout, catalogue, developerTenant, env: process.env, now, logger });
   const copies = new CopyRemover({ storage, config, catalogues, owners, checks, homes, gateways, now, logger });
   const forMcp = { ...needs.credentials.mcp, store: parts.mcpStore, networks: config.webhookNetworks };
   const hasSandbox = onWorker(gateways, "sandbox.works", async () => parts.sandboxPolicy.support.launcher !== null);
@@ -243,7 +225,8 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
   const signIns = new AgentSignIns({ catalogue, run: (signIn) => runSignIn(forSignIns, signIn), keeper: signInKeeper, gateways, now });
   const hasProgram = askWorker(gateways, "agents.has-program", (command: string) => isProgram(command, process.env["PATH"] ?? ""));
   const prefersSignIn = askWorker(gateways, "agents.prefers-sign-in", async (agentType: string) => {
-    const [entry, stored] = [catalogue.entries.get(agentType), (await signInKeeper.list(null)).find((one) => one.agentType === agentType)];
+    const entry = catalogue.entries.get(agentType);
+    const stored = config.devMode ? (await signInKeeper.list(null)).find((one) => one.agentType === agentType) : undefined;
     return entry !== undefined && homes.prefersSignIn(entry, config.sandbox.mode === "required", stored?.folder);
   });
   const offered = new OfferedSettings({
@@ -293,7 +276,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
       sessionConversations: new ConversationsOperations(conversations),
       sessionFiles: new SessionFilesOperations(files, new FileSaver(layout)),
       sessionFolders: new SessionFoldersOperations(layout, config.devMode),
-      agentSignIns: new AgentSignInsOperations(signIns, { isPersonal: false }),
+      agentSignIns: new AgentSignInsOperations(signIns, { isPersonal: !config.devMode }),
       personalSignIns: new AgentSignInsOperations(signIns, { isPersonal: true }),
       agents: new AgentsOperations({
         catalogues,
@@ -331,7 +314,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     },
     stop: () => Promise.all([signIns.close(), prepared.discardAll(), questions.stop(), reducer.stop(), parts.agentLimit.close()]),
     stopTenant: (tenantId) => prepared.discardAll(tenantId),
-    close: () => Promise.all([parts.git.sandboxes.releaseAll(), mcpConnections.close(), refresh.close()]),
+    close: () => Promise.all([parts.git.sandboxes.releaseAll(), mcpConnections.close()]),
     holdingsOf: async (tenantId, userId) => [
       ...(await addedServers.holdingsOf(tenantId, userId)),
       ...(await formerReaders.privateSessionsOf(tenantId, userId)).map(

@@ -27,7 +27,7 @@ namespace Diminuendo;
  *   exists while the agent runs, and after a crash until its next start. A key that a known agent has stored is removed when it exits.
  *
  * If the entry names a folder in `HOME`, `CODEX_HOME`, `CLAUDE_CONFIG_DIR`, `GEMINI_CLI_HOME` or an `XDG_` variable, a sandbox gets a
- * private one in its place. That has the settings, hooks and plugins of known agents, and their sign-in unless `SANDBOX` is `required`.
+ * private one in its place. That has the settings, hooks and plugins of known agents, and their key unless `SANDBOX` is `required`.
  *
  * A hook's missing program fails the turn only if the hook guards tool calls, and a command in the background never does. Hooks that a
  * session can change make nothing readable. An unknown program has the hooks of all known agents.
@@ -39,7 +39,8 @@ namespace Diminuendo;
  * An agent's package for `npx` is updated daily unless it has an exact version. A global package takes precedence, and `npx --no` selects
  * that of the workspace. Each session installs it itself if the entry names several packages or a URL.
  *
- * Refreshed tokens go back from a session's home only to a personal sign-in, and to the developer's own files in development mode. For an
+ * Only the developer's sessions receive a subscription from the gateway's home, or from a folder that the entry names. If that has one,
+ * other sessions receive none of the keys there either. Refreshed tokens go back from a session's home to the sign-in of its owner. For an
  * entry with `authMethod`, a key that an agent has stored in the gateway's home is not copied, because it may be another tenant's.
  */
 model AgentSandboxSettings {
@@ -130,14 +131,13 @@ union SandboxState {
 
 /**
  * Kind of an exception: `network` for the machine's network, `agent_folder` for a folder that the agent's entry names in place of a home
- * folder, `shared_sign_in` for a sign-in that is stored for all tenants, `exempt_agent` for another agent that runs without a sandbox,
+ * folder, `exempt_agent` for another agent that runs without a sandbox,
  * `unknown_gateway` for a gateway of the cluster that has not reported its state. Later versions may add others.
  */
 union SandboxExceptionKind {
   string,
   "network",
   "agent_folder",
-  "shared_sign_in",
   "exempt_agent",
   "unknown_gateway",
 }

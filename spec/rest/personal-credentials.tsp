@@ -10,6 +10,9 @@ model SignedInAgent {
 
   /** Time of the sign-in. The gateway does not know whether the provider still accepts it. */
   signedInAt: Instant;
+
+  /** True on a team's server for a sign-in that version 0.4.0 or earlier has stored for all tenants. No session uses it. */
+  isUnused?: boolean;
 }
 
 /** A page of signed-in agents, by agent type. */
@@ -156,18 +159,32 @@ interface PersonalSignedInAgents {
 @route("/api/v1/signed-in-agents")
 @tag("Agents")
 interface SignedInAgents {
-  /** Lists the agents that operators have signed in for all tenants. Omits sign-ins in the home folder of the gateway's user. */
+  /**
+   * Lists the sign-ins of an operator. In development mode, these are the gateway's, without those in the home folder of its user. On a
+   * team's server, they are the unused ones, and the caller's personal ones of other agents.
+   */
   @summary("Lists signed-in agents")
   @get
   @forOperators
   list(...PageRequest): SignedInAgentPage | Problem;
 
-  /** Signs an agent out for all tenants. Deletes the stored sign-in, without revoking it at the provider. */
+  /** Signs an agent out. Deletes the sign-in that the list has, without revoking it at the provider. */
   @delete
   @route("/{agentType}")
   @forOperators
   @raises(ErrorCode.NOT_FOUND)
   delete(@path agentType: AgentType): Deleted | Problem;
+
+  /**
+   * Makes an unused sign-in the caller's personal one in their tenant. Fails with `FORBIDDEN` if the operators' journal shows that somebody
+   * else has made it. Fails with `CONFLICT` if the caller has a personal sign-in of the agent, and in development mode.
+   */
+  @summary("Makes an unused sign-in personal")
+  @post
+  @route("/{agentType}/claim")
+  @forOperators
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  claim(@path agentType: AgentType): Deleted | Problem;
 }
 
 /** Keys and sign-ins of members. */

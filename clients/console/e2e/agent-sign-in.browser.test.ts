@@ -8,7 +8,7 @@ import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { findingsInBothThemes } from "./accessibility.ts";
 import { openConsole } from "./console-page.ts";
 
-test("a session whose turn has failed continues with a sign-in for everybody, and then with a personal key", async () => {
+test("a session whose turn has failed continues with a sign-in of the gateway, and then with a personal key", async () => {
   const agentsFile = join(await temporaryFolder(), "agents.json");
   await writeFile(
     agentsFile,
@@ -36,7 +36,7 @@ test("a session whose turn has failed continues with a sign-in for everybody, an
   await page.getByRole("button", { name: "Sign in to Coder" }).waitFor();
 
   await page.goto(`${gateway.url}/settings/agents`);
-  await page.getByRole("button", { name: "Sign in for everybody: Coder" }).click();
+  await page.getByRole("button", { name: "Sign in Coder" }).click();
   const link = page.getByRole("link", { name: "Open the sign-in page at provider.example" });
   expect(await link.getAttribute("href")).toBe("https://provider.example/authorize?state=1");
   await page.getByLabel("Code from that page").fill("right-code");

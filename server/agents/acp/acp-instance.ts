@@ -204,6 +204,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
       entry,
       setup: this.#setup,
       isPersonal: context.launchSettings.isPersonal,
+      needsKey: context.launchSettings.needsKey,
+      sandbox: context.sandbox,
       sharedHomeEnvironment:
         context.launchSettings.home === undefined || context.launchSettings.home.mountsGatewayHome ? ofAgent : undefined,
     });

@@ -11,6 +11,7 @@ import { sessionMcpServers } from "../mcp/agent-servers.ts";
 import type { McpFailure } from "../mcp/mcp-failure.ts";
 import { probeServers, watchServers } from "../mcp/probe-servers.ts";
 import { type Environment, minimalEnvironment } from "../process/process-environment.ts";
+import { withFreshSignIn } from "../process/sandbox.ts";
 import type { AgentContext, AgentCopies, AgentInstance, AgentRuntime, SingleQuestion } from "../runtime/agent-runtime.ts";
 import type { SignInContext } from "../runtime/sign-in-context.ts";
 import { askInstance, UNATTENDED_OUTPUT } from "../runtime/single-question.ts";
@@ -114,11 +115,13 @@ export class AcpRuntime implements AgentRuntime {
   }
 
   /** @param use the first requests to the agent. If they fail, it is killed. */
-  async #start(
-    context: AgentContext,
-    failures: readonly McpFailure[],
-    use = (instance: AcpInstance) => instance.open(),
-  ): Promise<AcpInstance> {
+  #start(context: AgentContext, failures: readonly McpFailure[], use = (instance: AcpInstance) => instance.open()): Promise<AcpInstance> {
+    return withFreshSignIn(context.sandbox, () => this.#launch(context, failures, use));
+  }
+
+  async #launch(context: AgentContext, failures: readonly McpFailure[], use: (instance: AcpInstance) => Promise<void>): Promise<AcpInstance> {
+    // The start may have been abandoned while it waited for a refresh.
+    context.signal.throwIfAborted();
     const credentials = [...(this.#entry.credentials ?? []), ...modelKeyNames(this.#entry)];
     const given = context.launchSettings.environment;
     const withoutCredentials = Object.fromEntries(Object.entries(given).filter(([name]) => !credentials.includes(name)));

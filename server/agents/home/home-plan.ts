@@ -31,6 +31,8 @@ export interface HomeSituation {
   readonly isSandboxed: boolean;
   /** Whether the session may use a sign-in or a key in the operator's folders. */
   readonly sharesSignIn: boolean;
+  /** Whether the session works for the gateway's user. Others receive only keys from those folders, and no subscription. */
+  readonly isDeveloper?: boolean;
   /** See `AgentLaunchSettings.signInFolder`. */
   readonly signInFolder: string | undefined;
 }

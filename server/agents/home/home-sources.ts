@@ -10,7 +10,7 @@ import { hasTokens } from "./refreshed-tokens.ts";
 export async function findHomeSources(situation: HomeSituation): Promise<HomePlan> {
   const { entry, gatewayHome, own = {}, signInFolder } = situation;
   const isOperators = (folder = "") => folder === gatewayHome || Object.values(own).includes(folder);
-  const plan = planHome(situation);
+  const plan = planHome({ ...situation, sharesSignIn: situation.sharesSignIn && !(await hasOthersSubscription(situation)) });
   // Only the operator writes to the gateway's home, whose files are often symlinks to a repository of settings.
   const resolved = async <File extends Pick<SignInFields, "source">>(file: File) =>
     file.source !== undefined && isOperators(file.source.folder) ? { ...file, source: await followSymlinks(file.source) } : file;
@@ -29,6 +29,14 @@ export async function findHomeSources(situation: HomeSituation): Promise<HomePla
     settings: await Promise.all((await withMatches(plan.settings)).map(resolved)),
     signInFields: await Promise.all(plan.signInFields.map(resolved)),
   };
+}
+
+/** Whether the operator's files have the tokens of a subscription, although the session does not work for the operator. */
+async function hasOthersSubscription(situation: HomeSituation): Promise<boolean> {
+  if (situation.isDeveloper || !situation.sharesSignIn) return false;
+  const { signIns } = planHome({ ...situation, shared: {}, signInFolder: undefined });
+  const sources = await Promise.all(signIns.map(({ source }) => followSymlinks(source)));
+  return (await Promise.all(sources.map(({ folder, path }) => readHomeFile(folder, path)))).some((text) => hasTokens(text ?? ""));
 }
 
 /** Returns the parts of the gateway's home in which agents may have stored conversations, without the gateway's own files. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withRefreshedTokens } from "./refreshed-tokens.ts";
+import { expiresSoon, withRefreshedTokens } from "./refreshed-tokens.ts";
 
 const ORIGINAL = '{ "one": { "type": "oauth", "access": "old", "expires": 1 } }';
 
@@ -7,6 +7,25 @@ test("only the tokens of a copy go back", () => {
   const copy = { one: { type: "wellknown", access: "new", expires: 2, refresh: "added" }, "https://example.com": { token: "added" } };
   expect(JSON.parse(withRefreshedTokens(ORIGINAL, JSON.stringify(copy)))).toEqual({ one: { type: "oauth", access: "new", expires: 2 } });
 });
+
+test.each([
+  ["another field of the original has changed", { token: "old", other: { token: "b" } }, "new"],
+  ["the original was emptied by an agent that came too late", { token: "", other: { token: "b" } }, "new"],
+  ["the original has been refreshed too", { token: "newer", other: { token: "b" } }, "newer"],
+])("no refreshed token is lost if %s", (_, original, token) => {
+  const [base, copy] = ["old", "new"].map((value) => JSON.stringify({ token: value, other: { token: "a" } }));
+  expect(JSON.parse(withRefreshedTokens(JSON.stringify(original), copy ?? "", base))).toEqual({ token, other: { token: "b" } });
+});
+
+const NOW = 1_800_000_000_000;
+
+test.each([
+  [{ claudeAiOauth: { expiresAt: NOW + 299_000 } }, true],
+  [{ claudeAiOauth: { expiresAt: NOW + 301_000 }, mcpOAuth: { server: { expiresAt: 1 } } }, false],
+  [{ tokens: { access_token: `a.${Buffer.from(`{"exp":${NOW / 1000}}`).toString("base64url")}.b` } }, true],
+  [{ expires_at: NOW / 1000 + 3600, access_token: "opaque", expires_in: 60 }, false],
+  [{ OPENAI_API_KEY: "key" }, false],
+])("the tokens of %j expire soon: %s", (file, isDue) => expect(expiresSoon(JSON.stringify(file), NOW)).toBe(isDue));
 
 test.each(["", "{}", '{"one":{"access":"ne', '{"one":{"access":"","expires":0}}', '{"one":{"access":{"a":1}}}', '{"one":[]}'])(
   "the copy %j changes nothing",

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { parsedRecord } from "../../core/util/json.ts";
-import { isRecord } from "../../core/util/objects.ts";
+import { type Fields, fieldsOf, isRecord } from "../../core/util/objects.ts";
 
 /** Names of the fields that a refresh changes. */
 const TOKEN_FIELD = /token|access|refresh|expir/i;
@@ -12,35 +12,68 @@ const TOKEN = /^[\w.~+/:=-]+$/;
 const SETTING = /^(\s*[\w-]+ *[:=] *["']?)([^\s"']+)(["']?\s*)$/;
 /** Maximum length of a sign-in file, in UTF-16 units. */
 const MAX_SIGN_IN_UNITS = 256 * 1024;
+/** Names of fields with secrets, such as `refresh_token` and `primaryApiKey`. */
+const SECRET_FIELD = /(?:token|key|secret)$|^(?:access|refresh)$/i;
+/** Time before their expiry from which agents refresh tokens, in ms. */
+const REFRESH_MARGIN_MS = 5 * 60_000;
 
 /**
  * Returns a sign-in file with the tokens of a session's copy. Other sessions receive the result, so the copy can neither add nor remove
  * fields, nor change others than tokens: some name a server from which an agent loads settings. Pure.
+ *
+ * @param base the text from which the copy was made. Tokens that the original has replaced since then stay.
  */
-export function withRefreshedTokens(original: string, copy: string): string {
+export function withRefreshedTokens(original: string, copy: string, base = original): string {
   if (copy.trim() === "" || copy.length > MAX_SIGN_IN_UNITS) return original;
   const [before, after] = [parsedRecord(original), parsedRecord(copy)];
-  if (before === null) return refreshText(original, copy);
-  const refreshed = refresh(before, after);
+  if (before === null) return original === base ? refreshText(original, copy) : original;
+  const refreshed = refresh(before, after, parsedRecord(base) ?? {});
   if (isDeepStrictEqual(refreshed, before)) return original;
   return JSON.stringify(refreshed);
 }
 
 /** Whether a sign-in file has tokens, and not only a key. Pure. */
 export function hasTokens(text: string): boolean {
-  const has = (value: unknown): boolean =>
-    isRecord(value) && Object.entries(value).some(([name, field]) => (typeof field === "string" ? TOKEN_FIELD.test(name) : has(field)));
-  return has(parsedRecord(text));
+  return textsIn(parsedRecord(text), TOKEN_FIELD).length > 0;
 }
 
-function refresh(before: Record<string, unknown>, after: unknown): Record<string, unknown> {
+/** Whether a complete copy has emptied tokens. An agent does that if its provider rejects a refresh token that another session has used. Pure. */
+export function hasLostTokens(copy: string, original: string): boolean {
+  const emptied = (text: string) => textsIn(parsedRecord(text), TOKEN_FIELD).filter((token) => token === "").length;
+  return emptied(copy) > emptied(original);
+}
+
+/** Returns the tokens and keys in a sign-in file. A file with one word is a single token. Pure. */
+export function secretsOfSignIn(text: string): string[] {
+  return /^[^\s{]+$/.test(text.trim()) ? [text.trim()] : textsIn(parsedRecord(text), SECRET_FIELD);
+}
+
+/** Whether an agent would refresh the tokens of a file now. Deeper fields, such as the tokens of MCP servers, do not count. Pure. */
+export function expiresSoon(text: string, now: number): boolean {
+  const file = parsedRecord(text) ?? {};
+  const expiries = [file, ...Object.values(file).filter(isRecord)].flatMap(Object.entries).flatMap(([name, value]) => {
+    if (/^expir(?:es|y)(?:_?at|_?date)?$/i.test(name) && typeof value === "number") return value < 1e11 ? value * 1000 : value;
+    const claims = name === "access_token" ? Buffer.from(String(value).split(".")[1] ?? "", "base64url").toString() : "";
+    const seconds = parsedRecord(claims)?.["exp"];
+    return typeof seconds === "number" ? seconds * 1000 : [];
+  });
+  return expiries.length > 0 && Math.max(...expiries) - REFRESH_MARGIN_MS <= now;
+}
+
+/** Returns the texts of the fields with matching names, at any depth. */
+function textsIn(value: unknown, names: RegExp): string[] {
+  const entries = Object.entries(fieldsOf(value));
+  return entries.flatMap(([name, field]) => (typeof field === "string" && names.test(name) ? field : textsIn(field, names)));
+}
+
+function refresh(before: Fields, after: unknown, base: Fields): Fields {
   if (!isRecord(after)) return before;
   const fields = Object.entries(before).map(([name, value]) => {
     const next = after[name];
-    if (isRecord(value)) return [name, refresh(value, next)];
+    if (isRecord(value)) return [name, refresh(value, next, fieldsOf(base[name]))];
     // An agent empties the tokens that its provider has rejected, which another session may have refreshed.
-    const isReplaced = typeof next === typeof value && typeof next !== "object" && Boolean(next);
-    return [name, isReplaced && isToken(name, value) ? next : value];
+    const isNew = typeof next === typeof value && typeof next !== "object" && Boolean(next) && next !== base[name];
+    return [name, isNew && (!value || value === base[name]) && isToken(name, value) ? next : value];
   });
   return Object.fromEntries(fields);
 }

@@ -1,42 +1,50 @@
-import { unwatchFile, watchFile } from "node:fs";
-import { join } from "node:path";
+import { hash } from "node:crypto";
+import { type FSWatcher, unwatchFile, watch, watchFile } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { KNOWN_HOMES } from "../known-agents.ts";
 import type { PrivateHome, SignInFile } from "../process/isolation.ts";
 import type { Sandbox } from "../process/sandbox.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
 import { readHomeFile, removeFromHome, writeHomeFile } from "./home-files.ts";
-import { refreshSignIn } from "./refresh-sign-in.ts";
-import { withRefreshedTokens } from "./refreshed-tokens.ts";
-import { hasAccessToken, TOKEN_GRANTS, withoutRefreshToken } from "./token-grants.ts";
+import { RefreshLock } from "./refresh-lock.ts";
+import { expiresSoon, hasLostTokens, hasTokens, secretsOfSignIn, withRefreshedTokens } from "./refreshed-tokens.ts";
 
-/** Interval in which the files are compared, in ms. Polling also works on the shared folder of a cluster. */
+/** Interval in which the files are compared, in ms. The shared folder of a cluster reports no changes of other machines. */
 const POLL_MS = 1_000;
-/** Interval in which shared sign-ins are checked for their expiry, in ms. */
-const REFRESH_MS = 60_000;
+const LOCK_POLL_MS = 100;
 
 /** The copies that were opened last, by home. An agent whose start was abandoned can exit after the next one has started. */
 const latest = new Map<string, SignInCopies>();
 
+/** Returns the path of the file with the hash of the original from which a copy was made. Only a session that had the original knows it. */
+const originOf = (path: string) => `${path}.origin`;
+const digestOf = (text: string) => hash("sha256", text);
+
 /**
- * Copies of sign-in files in a private home, while its programs run. They follow their originals, because a provider accepts each refresh
- * token only once. The session refreshes its own sign-in, and the gateway a shared one, to which nothing of a copy may go back: it could
- * have the tokens of another account. A mount or a symlink would not do: agents replace the file by a rename.
+ * Copies of sign-in files in a private home, while its programs run. Only the agent's program refreshes tokens, and a provider accepts each
+ * refresh token only once. So new tokens go back to the original at once, and from there to the other sessions of its owner. A mount or a
+ * symlink would not do: agents replace the file by a rename.
  */
 export class SignInCopies {
   readonly #home: string;
   readonly #files: readonly SignInFile[];
   readonly #onError: (error: unknown) => void;
+  readonly #onSecrets: (secrets: readonly string[]) => void;
   /** Text of each original at the last comparison, by the path of its copy. */
   readonly #known = new Map<string, string>();
-  readonly #changed = () => void this.#enqueue(() => this.#compareAll());
+  readonly #watchers = new Map<string, FSWatcher>();
+  readonly #changed = () => this.#enqueue(() => this.#compareAll());
   #queue: Promise<void> = Promise.resolve();
   #isOpen = false;
-  #timer: NodeJS.Timeout | undefined;
+  #hasLock = false;
 
-  constructor(home: string, files: readonly SignInFile[], onError: (error: unknown) => void) {
+  /** @param onSecrets receives the tokens of each version of a file */
+  constructor(home: string, files: readonly SignInFile[], onError: (error: unknown) => void, onSecrets = (_: readonly string[]) => {}) {
     this.#home = home;
     this.#files = files;
     this.#onError = onError;
+    this.#onSecrets = onSecrets;
   }
 
   /** Resolves when earlier calls have completed. */
@@ -50,9 +58,12 @@ export class SignInCopies {
       if (this.#isOpen) return;
       this.#isOpen = true;
       latest.set(this.#home, this);
-      for (const path of this.#watched) watchFile(path, { interval: POLL_MS, persistent: false }, this.#changed);
+      for (const path of this.#files.flatMap((file) => this.#placesOf(file))) {
+        watchFile(path, { interval: POLL_MS, persistent: false }, this.#changed);
+      }
+      for (const file of this.#files) await this.#recover(file).catch(this.#onError);
       await this.#removeAll();
-      await this.#refreshShared();
+      await this.#compareAll();
     });
   }
 
@@ -60,18 +71,50 @@ export class SignInCopies {
   close(): Promise<void> {
     return this.#enqueue(async () => {
       if (!this.#isOpen) return;
-      clearTimeout(this.#timer);
-      for (const path of this.#watched) unwatchFile(path, this.#changed);
+      for (const path of this.#files.flatMap((file) => this.#placesOf(file))) unwatchFile(path, this.#changed);
       await this.#compareAll();
       this.#isOpen = false;
+      for (const watcher of this.#watchers.values()) watcher.close();
+      this.#watchers.clear();
       if (latest.get(this.#home) !== this) return;
       latest.delete(this.#home);
       await this.#removeAll();
     });
   }
 
-  get #watched(): string[] {
-    return this.#files.flatMap(({ path, source }) => [join(this.#home, path), join(source.folder, source.path)]);
+  /** See `Sandbox.withFreshSignIn`. */
+  async withFreshSignIn<T>(work: () => Promise<T>): Promise<T> {
+    const lock = await this.#awaitRefresh().catch(this.#onError);
+    if (!lock) return work();
+    try {
+      // The former holder may have refreshed since the last comparison.
+      await this.#changed();
+      return await work();
+    } finally {
+      await this.#changed();
+      await lock.release().catch(this.#onError);
+      this.#hasLock = false;
+    }
+  }
+
+  /** Waits while another session refreshes tokens that expire soon. Returns the lock if this session is to refresh them. */
+  async #awaitRefresh(): Promise<RefreshLock | undefined> {
+    for (; ; await delay(LOCK_POLL_MS)) {
+      await this.#changed();
+      if (this.#hasLock || !this.#isOpen) return;
+      const due = this.#files.find(({ path, isOwn }) => isOwn && expiresSoon(this.#known.get(path) ?? "", Date.now()));
+      if (due === undefined) return;
+      const lock = new RefreshLock(due.source);
+      const state = await lock.take();
+      if (state === "expired") return;
+      if (state === "busy") continue;
+      this.#hasLock = true;
+      return lock;
+    }
+  }
+
+  #placesOf({ path, source }: SignInFile): string[] {
+    return [join(this.#home, path), join(source.folder, source.path)];
   }
 
   #enqueue(work: () => Promise<void>): Promise<void> {
@@ -79,18 +122,21 @@ export class SignInCopies {
     return this.#queue;
   }
 
+  /** Stores the tokens that an agent has refreshed after its agent host was killed, unless the original has changed since. */
+  async #recover(file: SignInFile): Promise<void> {
+    const origin = await readHomeFile(this.#home, originOf(file.path));
+    const original = origin === null ? null : await readHomeFile(file.source.folder, file.source.path);
+    if (original === null || origin !== digestOf(original)) return;
+    this.#known.set(file.path, original);
+    await this.#compare(file);
+  }
+
   /** An agent that has stored a key would prefer it to the one in its environment. */
   async #removeAll(): Promise<void> {
     this.#known.clear();
-    const paths = new Set([...KNOWN_HOMES.flatMap(({ signIn }) => signIn), ...this.#files.map(({ path }) => path)]);
+    const own = this.#files.flatMap(({ path }) => [path, originOf(path)]);
+    const paths = new Set([...KNOWN_HOMES.flatMap(({ signIn }) => signIn), ...own]);
     await Promise.all([...paths].map((path) => removeFromHome(this.#home, path).catch(this.#onError)));
-  }
-
-  async #refreshShared(): Promise<void> {
-    if (!this.#isOpen) return;
-    for (const file of this.#files) if (!file.isOwn && !file.isKeptFresh) await refreshSignIn(file).catch(this.#onError);
-    await this.#compareAll();
-    this.#timer = setTimeout(() => void this.#enqueue(() => this.#refreshShared()), REFRESH_MS).unref();
   }
 
   async #compareAll(): Promise<void> {
@@ -98,38 +144,57 @@ export class SignInCopies {
     for (const file of this.#files) await this.#compare(file).catch(this.#onError);
   }
 
-  async #compare({ path, source, isOwn }: SignInFile): Promise<void> {
+  async #compare(file: SignInFile): Promise<void> {
+    const { path, source, isOwn } = file;
     const original = await readHomeFile(source.folder, source.path);
-    if (original === null) {
+    // The operator may have replaced a key by their subscription.
+    if (original === null || (!isOwn && hasTokens(original))) {
       if (this.#known.delete(path)) await removeFromHome(this.#home, path);
       return;
     }
     // An empty original is being written.
     if (original === "") return;
-    const grant = isOwn ? undefined : TOKEN_GRANTS.get(path);
-    const copy = (await readHomeFile(this.#home, path)) ?? "";
-    const isEmptied = grant !== undefined && hasAccessToken(grant, original) && !hasAccessToken(grant, copy);
-    if (original !== this.#known.get(path) || isEmptied) {
-      await writeHomeFile(this.#home, path, grant === undefined ? original : withoutRefreshToken(grant, original));
-      this.#known.set(path, original);
-    } else if (isOwn) {
-      const refreshed = withRefreshedTokens(original, copy);
-      if (refreshed !== original) await writeHomeFile(source.folder, source.path, refreshed);
-      this.#known.set(path, refreshed);
-    }
+    const [known, copy] = [this.#known.get(path), (await readHomeFile(this.#home, path)) ?? ""];
+    const current = isOwn && known !== undefined ? withRefreshedTokens(original, copy, known) : original;
+    if (current !== known) this.#onSecrets(secretsOfSignIn(current));
+    if (current !== original) await writeHomeFile(source.folder, source.path, current);
+    if (original !== known || hasLostTokens(copy, current)) await writeHomeFile(this.#home, path, current);
+    this.#known.set(path, current);
+    if (current === known || !isOwn) return;
+    await writeHomeFile(this.#home, originOf(path), digestOf(current));
+    for (const place of this.#placesOf(file)) this.#watch(place);
+  }
+
+  /** Watches the folder, because the file is replaced by a rename. */
+  #watch(path: string): void {
+    if (this.#watchers.has(path)) return;
+    const changed = (_event: string, name: string | null) => name === basename(path) && void this.#changed();
+    this.#watchers.set(path, watch(dirname(path), { persistent: false }, changed).on("error", this.#onError));
   }
 }
 
 /** Returns a sandbox whose home has its sign-in files from the first program until it is closed. */
-export function withSignIns(sandbox: Sandbox, home: PrivateHome | undefined, warn: AgentContext["warn"]): Sandbox {
+export function withSignIns(
+  sandbox: Sandbox,
+  home: PrivateHome | undefined,
+  { warn, onSecrets }: { readonly warn: AgentContext["warn"]; readonly onSecrets?: (secrets: readonly string[]) => void },
+): Sandbox {
   if (home?.signIns === undefined) return sandbox;
-  const copies = new SignInCopies(home.path, home.signIns, (error) => warn("updating a sign-in failed", { reason: String(error) }));
+  const onError = (error: unknown) => warn("updating a sign-in failed", { reason: String(error) });
+  const copies = new SignInCopies(home.path, home.signIns, onError, onSecrets);
+  let wasClosed = false;
   return {
     start: (command) => copies.open().then(() => sandbox.start(command)),
+    withFreshSignIn(work) {
+      // A late request must not bring the files back.
+      if (!wasClosed) void copies.open();
+      return copies.withFreshSignIn(work);
+    },
     adaptServer: (server) => sandbox.adaptServer?.(server) ?? server,
     processes: (variable) => sandbox.processes(variable),
     signal: (ids, signal) => sandbox.signal(ids, signal),
     async close() {
+      wasClosed = true;
       // A program whose start waits for the files must not outlive this call.
       await copies.settled;
       await sandbox.close();

@@ -73,12 +73,8 @@ export interface HomeFile {
 
 /** A file of a sign-in. */
 export interface SignInFile extends HomeFile {
-  /** Whether the tokens that the session refreshes go back to the original. Otherwise the gateway refreshes that. */
+  /** Whether the session works for its owner. Only then does it receive tokens, and those that it refreshes go back to the original. */
   readonly isOwn?: boolean;
-  /** Endpoint at which the gateway does so, in place of the provider's. */
-  readonly tokenUrl?: string;
-  /** Whether the gateway's own process does so, and not the agent host. */
-  readonly isKeptFresh?: boolean;
 }
 
 /** Something that a hook or an MCP server of the user needs in a sandbox. */

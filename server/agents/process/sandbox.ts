@@ -20,6 +20,11 @@ export interface Sandbox {
    * @throws AgentError if the sandbox cannot be opened
    */
   start(command: Command): Promise<RunningProcess>;
+  /**
+   * Runs the start of an agent, or a request to it, with the newest tokens of its sign-in. If they expire soon, only one session at a time
+   * does so, until its agent has refreshed them. Omitted if the home has no copies of sign-ins.
+   */
+  withFreshSignIn?<T>(work: () => Promise<T>): Promise<T>;
   /** Returns an MCP server as a running agent receives it, to start it by itself. Omitted if that changes nothing. */
   adaptServer?(server: McpServer): McpServer;
   /**
@@ -34,6 +39,11 @@ export interface Sandbox {
   signal(ids: readonly number[], signal: NodeJS.Signals): Promise<void>;
   /** Kills every process inside. A later `start` opens the sandbox again. Never rejects. */
   close(): Promise<void>;
+}
+
+/** Calls `Sandbox.withFreshSignIn`, if the sandbox has it. */
+export function withFreshSignIn<T>(sandbox: Sandbox | undefined, work: () => Promise<T>): Promise<T> {
+  return sandbox?.withFreshSignIn?.(work) ?? work();
 }
 
 /** Returns the remedy for a program that a sandbox lacks, although the gateway's machine may have it. Pure. */

@@ -189,6 +189,8 @@ export interface AgentLaunchSettings {
   readonly signInFolder?: string | undefined;
   /** Whether the session has a key or a sign-in of its creator. It then shares no package cache with other people. */
   readonly isPersonal?: boolean | undefined;
+  /** Whether no sign-in can serve the session, because it does not work for one person. */
+  readonly needsKey?: boolean | undefined;
   /** File outside of the sandbox in which the key proxy keeps the placeholders of the session. */
   readonly placeholderFile?: string | undefined;
   /** Absolute path of the folder for attachments and skills, if the workspace is a user's project. */

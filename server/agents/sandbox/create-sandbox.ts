@@ -31,6 +31,8 @@ export interface SandboxOptions
   readonly startUnisolated?: Sandbox["start"] | undefined;
   /** Set if the agent and the terminals of the session can share the sandbox. */
   readonly share?: SandboxShare | undefined;
+  /** Receives the tokens of the sign-in, also each refreshed one. */
+  readonly onSecrets?: (secrets: readonly string[]) => void;
   /** Opened after the usual parts. */
   readonly extraPart?: SandboxPart;
   /** Shows an event in the running turn, else at the start of the next one. */
@@ -47,7 +49,7 @@ export function createSandbox(options: SandboxOptions): Sandbox {
     sharing.ports.set(role, sandbox.ports);
     sharing.usesMachineNetwork = isolation === undefined || isolation.sharesNetwork;
   }
-  return withSignIns(sandbox, home, options.warn);
+  return withSignIns(sandbox, home, options);
 }
 
 function createIsolated(options: SandboxOptions, isolation: Isolation): RunnerSandbox {

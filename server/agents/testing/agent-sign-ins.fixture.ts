@@ -1,5 +1,8 @@
+import { join } from "node:path";
 import { expect } from "vitest";
-import type { Fixture, Prepare } from "../../test/endpoints/fixture.ts";
+import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { ON_DISK } from "../../core/util/small-files.ts";
+import { type Fixture, type Prepare, uniqueName } from "../../test/endpoints/fixture.ts";
 
 type Resource = "AgentSignIns" | "PersonalSignIns";
 
@@ -20,11 +23,19 @@ const signedIn =
     return { path: AGENT };
   };
 
+/** Stores a sign-in for all tenants, as version 0.4.0 did. */
+const unused: Prepare = async ({ gateway: { cluster, dataDir } }) => {
+  const [agentType, { signIns }] = [uniqueName(), cluster?.storage.layout ?? new Layout(dataDir)];
+  await (cluster?.storage.files.keys ?? ON_DISK).addFolder(join(signIns, `${agentType}@1`), new Map([["token", "word"]]));
+  return { path: { agentType } };
+};
+
 export default {
   hasGlobalIds: true,
   requests: {
     "AgentSignIns.start": () => ({ body: AGENT }),
     AgentSignIns: waiting("AgentSignIns"),
+    "SignedInAgents.claim": unused,
     SignedInAgents: signedIn("AgentSignIns"),
     "PersonalSignIns.start": () => ({ body: AGENT }),
     PersonalSignIns: waiting("PersonalSignIns"),

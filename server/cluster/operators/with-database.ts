@@ -1,5 +1,6 @@
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { ClusterConfig } from "../../core/config/cluster.ts";
+import { showAllScopes } from "../database/all-scopes.ts";
 import { Database, type Query } from "../database/database.ts";
 import { explainFailure } from "../database/explain-failure.ts";
 
@@ -27,6 +28,12 @@ export async function withConnection<T>(
 /** Like `withConnection`, for single statements. @throws StorageError with a message for the operator if a statement fails */
 export function withDatabase<T>(target: Target, run: (query: Query) => Promise<T>): Promise<T> {
   return withConnection(target, (database, explain) => run((sql, params) => database.once<never>(sql, params).catch(explain)));
+}
+
+/** Runs a query on the rows of all tenants. Otherwise like `withDatabase`. */
+export function queryAllTenants<Row extends object>(target: Target, sql: string): Promise<Row[]> {
+  const read = (query: Query) => showAllScopes(query).then(() => query<never>(sql));
+  return withConnection(target, (database, explain) => database.transaction(read).catch(explain));
 }
 
 function explained(error: NodeJS.ErrnoException, databaseUrl: string): never {

@@ -12,11 +12,17 @@ const LONG_PREFIX = 8;
 /** Removes known secrets from texts and JSON values. Finds them as they are, line by line, and as JSON and URLs contain them. */
 export class SecretValues {
   /** Forms in which the secrets can be written. */
-  readonly #forms: readonly string[];
+  readonly #forms: string[] = [];
 
   constructor(secrets: readonly string[], minLength = MIN_LENGTH) {
+    this.add(secrets, minLength);
+  }
+
+  /** Adds secrets. Streams that have begun remove them too. */
+  add(secrets: readonly string[], minLength = MIN_LENGTH): void {
     const values = secrets.flatMap((value) => [value, ...value.split(/[\r\n]+/)]).map((value) => value.trim());
-    this.#forms = [...new Set(values.filter(({ length }) => length >= minLength).flatMap(writtenForms))];
+    const forms = new Set(values.filter(({ length }) => length >= minLength).flatMap(writtenForms));
+    for (const form of forms.difference(new Set(this.#forms))) this.#forms.push(form);
   }
 
   get isEmpty(): boolean {

@@ -23,14 +23,14 @@ const catalogueOf = (names: string[], fields: object = {}) => ({
 });
 
 /** Returns what an agent receives. The tenant has every credential but `MISSING`. */
-function provide(catalogue: object, { own = null as object | null, starting = {}, signIn = null as object | null } = {}) {
+function provide(catalogue: object, { own = null as object | null, starting = {}, signIn = null as { folder: string } | null } = {}) {
   const find = async (_tenantId: string, name: string) => {
     if (ERRORS.has(name)) throw ERRORS.get(name);
     return name === "MISSING" ? null : `shared-${name}`;
   };
   const personal = { use: async (_tenantId: string, { name }: { name: string }) => `own-${name}` };
-  const signIns = { find: async () => signIn };
-  const source = agentCredentials(stub({ credentials: { find }, personal, signIns, claim: async () => own, catalogue }));
+  const signIns = { folderOfGateway: async () => signIn?.folder };
+  const source = agentCredentials(stub({ credentials: { find }, personal, signIns, claim: async () => own, catalogue, developerTenant: "acme" }));
   return source(stub({ tenantId: "acme", session: { agentType: "agent" }, ...starting }), stub({}));
 }
 
@@ -55,6 +55,12 @@ test("the sign-in of the gateway goes neither to an agent with a key nor to one 
   const own = { credentials: [{ name: "TOKEN" }], modelKeys: [], withheld: [], signIn };
   const provided = await provide(catalogueOf([]), { signIn, own, starting: { tenantCatalogue: catalogueOf(["TOKEN"]) } });
   expect([provided.signInFolder, provided.environment, provided.isPersonal]).toEqual([undefined, { TOKEN: "shared-TOKEN" }, false]);
+});
+
+test("the sign-in of the gateway goes to no other tenant, whose shared sessions need a key", async () => {
+  const starting = { tenantId: "other", session: { agentType: "agent", credentialScope: "shared" } };
+  const provided = await provide(catalogueOf([]), { signIn: { folder: await temporaryFolder() }, starting });
+  expect(provided).toMatchObject({ signInFolder: undefined, needsKey: true });
 });
 
 test("a credential that is missing or unreadable stops an agent, unless it only deletes in the home of a session", async () => {

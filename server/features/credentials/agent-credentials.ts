@@ -2,13 +2,11 @@ import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { headerSecrets } from "../../agents/entry-secrets.ts";
 import { readHomeFile } from "../../agents/home/home-files.ts";
 import { hasModelKey } from "../../agents/home/home-plan.ts";
-import { tenantCopyOf } from "../../agents/home/shared-sign-ins.ts";
+import { secretsOfSignIn } from "../../agents/home/refreshed-tokens.ts";
 import { isModelKey } from "../../agents/known-agents.ts";
 import { AgentError } from "../../agents/runtime/agent-runtime.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { SealedSecretError } from "../../core/security/sealed-secrets.ts";
-import { parsedRecord } from "../../core/util/json.ts";
-import { isRecord } from "../../core/util/objects.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { LaunchSettingsSource, StartingSession } from "../../sessions/agent/launch-settings.ts";
 import { isUntrusted } from "../../sessions/session-kinds.ts";
@@ -17,19 +15,18 @@ import type { Credentials } from "./credentials.ts";
 import type { PersonalCredentials, PersonalSecrets } from "./personal-credentials.ts";
 import type { SignInStore } from "./sign-in-store.ts";
 
-/** Names of fields with secrets, such as `refresh_token` and `primaryApiKey`. */
-const SECRET_FIELD = /(?:token|key|secret)$|^(?:access|refresh)$/i;
-
 export interface AgentCredentialsOptions {
   readonly credentials: Pick<Credentials, "find">;
   readonly personal: Pick<PersonalCredentials, "use">;
-  readonly signIns: Pick<SignInStore, "find">;
+  readonly signIns: Pick<SignInStore, "folderOfGateway">;
+  /** The only tenant that the sign-ins of the gateway serve; null on a team's server. */
+  readonly developerTenant: string | null;
   /** Returns what a session uses of its creator, and makes it personal. Null if it uses nothing of theirs. */
   readonly claim: (starting: StartingSession) => Promise<PersonalSecrets | null>;
   readonly catalogue: Pick<AgentCatalogue, "credentials" | "apiKey" | "headerCredentials" | "secrets">;
 }
 
-/** Creates the source of the credentials and the sign-in that an agent receives: those of the session's creator, else the shared ones. */
+/** Creates the source of the credentials and the sign-in that an agent receives: those of the session's creator, else the shared keys. */
 export function agentCredentials({ credentials, personal, signIns, claim, ...options }: AgentCredentialsOptions): LaunchSettingsSource {
   return async (starting) => {
     const { tenantId, session, tenantCatalogue } = starting;
@@ -63,15 +60,14 @@ export function agentCredentials({ credentials, personal, signIns, claim, ...opt
       const value = await find(name);
       if (value !== null) headerCredentials[name] = value;
     }
-    const signInFolder = (own?.signIn ?? (tenantCatalogue || hasModelKey(environment) ? null : await signIns.find(null, agentType)))
-      ?.folder;
+    const isDeveloper = tenantId === options.developerTenant;
+    const takesGateways = isDeveloper && !tenantCatalogue && !hasModelKey(environment);
+    const signInFolder = own?.signIn?.folder ?? (takesGateways ? await signIns.folderOfGateway(tenantId, agentType) : undefined);
     const received = [
       ...Object.values(environment).filter((value) => value !== ""),
       ...headerSecrets({}, Object.values(headerCredentials)),
       ...(apiKey === null ? [] : [apiKey]),
-      ...(signInFolder === undefined
-        ? []
-        : (await Promise.all([signInFolder, tenantCopyOf(signInFolder, tenantId)].map(signInSecrets))).flat()),
+      ...(signInFolder === undefined ? [] : await signInSecrets(signInFolder)),
     ];
     return {
       environment,
@@ -79,6 +75,7 @@ export function agentCredentials({ credentials, personal, signIns, claim, ...opt
       headerCredentials,
       signInFolder,
       isPersonal: own !== null,
+      ...(!isDeveloper && session.credentialScope === "shared" && { needsKey: true }),
       secrets: [...received, ...catalogue.secrets(agentType)],
     };
   };
@@ -98,14 +95,5 @@ function unavailable(message: string): AgentError {
 /** Returns the tokens in the files of a stored sign-in, so that sessions do not show them. */
 export async function signInSecrets(folder: string): Promise<string[]> {
   const paths = (await listFiles(folder).catch(nullIfMissing)) ?? [];
-  const texts = await Promise.all(paths.map(async (path) => (await readHomeFile(folder, path))?.trim() ?? ""));
-  // A file with one word is a single token.
-  return texts.flatMap((text) => (/^[^\s{]+$/.test(text) ? text : secretsIn(parsedRecord(text))));
-}
-
-function secretsIn(value: unknown): string[] {
-  if (!isRecord(value)) return [];
-  return Object.entries(value).flatMap(([name, field]) =>
-    typeof field === "string" && SECRET_FIELD.test(name) ? field : secretsIn(field),
-  );
+  return (await Promise.all(paths.map((path) => readHomeFile(folder, path)))).flatMap((text) => secretsOfSignIn(text ?? ""));
 }

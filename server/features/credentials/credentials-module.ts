@@ -25,6 +25,8 @@ interface Needs {
   readonly parts: SessionParts;
   readonly people: People;
   readonly settings: Settings;
+  /** See `AgentCredentialsOptions`. */
+  readonly developerTenant: string | null;
 }
 
 /** Stores the credentials of tenants and members and the sign-ins of agents, and gives them to agents that start. */
@@ -32,6 +34,7 @@ export function credentialsModule(context: ModuleContext, needs: Needs) {
   const { storage, gateways, secrets, modules, now } = context;
   const { directory, catalogues, mcpStore, outdateAgents } = needs.parts;
   const { operators, members } = needs.people;
+  const { developerTenant } = needs;
   const { configStore } = needs.settings;
   const catalogue = catalogues.operator;
   const credentials = new Credentials({ ...context, store: configStore });
@@ -44,7 +47,7 @@ export function credentialsModule(context: ModuleContext, needs: Needs) {
     if (own === null || credentialScope === "personal") return own;
     return (await (await directory.loaded(tenantId, id))?.scope.claim()) ? own : null;
   };
-  const ofAgent = agentCredentials({ credentials, personal, signIns: signInStore, claim, catalogue });
+  const ofAgent = agentCredentials({ credentials, personal, signIns: signInStore, claim, catalogue, developerTenant });
   const provide: LaunchSettingsSource = async (starting, earlier) => {
     const { tenantId, session } = starting;
     const given = await ofAgent(starting, earlier);
@@ -80,8 +83,8 @@ export function credentialsModule(context: ModuleContext, needs: Needs) {
         catalogue,
         onChange,
       }),
-      signedInAgents: new SignedInAgentsOperations(signIns, { isPersonal: false }),
-      personalSignedInAgents: new SignedInAgentsOperations(signIns, { isPersonal: true }),
+      signedInAgents: new SignedInAgentsOperations(signIns, developerTenant === null ? "operator" : "developer"),
+      personalSignedInAgents: new SignedInAgentsOperations(signIns, "member"),
     },
     jobs: [signIns.removalJob],
     encryptedColumns: [PERSONAL_SECRETS],

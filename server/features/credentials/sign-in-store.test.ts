@@ -5,9 +5,10 @@ import { stub } from "../../core/request/testing/access-checks.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";
+import { ALONE } from "../../core/util/gateways.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { signInSecrets } from "./agent-credentials.ts";
-import { agentsSignedInForAll, SignInStore } from "./sign-in-store.ts";
+import { SignInStore } from "./sign-in-store.ts";
 import { StoredSignIns } from "./stored-sign-ins.ts";
 
 const BOB = { tenantId: "acme", userId: "bob" };
@@ -20,7 +21,6 @@ async function open() {
 
 test("the newest complete sign-in counts, and a new one replaces only those of its agent, also if the clock is behind", async () => {
   const { layout, store } = await open();
-  expect(agentsSignedInForAll(layout)).toEqual([]);
   for (const name of ["a@9", "a@10", "a@10.tenants", "a@11.new", "b@1", "c@1.new"])
     await mkdir(join(layout.signIns, name), { recursive: true });
   expect(await store.list(null)).toMatchObject([{ agentType: "b" }, { agentType: "a", signedInAt: 10 }]);
@@ -30,7 +30,32 @@ test("the newest complete sign-in counts, and a new one replaces only those of i
   expect((await readdir(layout.signIns)).sort()).toEqual(["a@12", "b@1"]);
   const modes = ["a@12/home", "a@12/home/token"].map(async (path) => (await stat(join(layout.signIns, path))).mode & 0o777);
   expect(await Promise.all(modes)).toEqual([0o700, 0o600]);
-  expect([await store.delete(null, "b"), agentsSignedInForAll(layout)]).toEqual([true, ["a"]]);
+  expect([await store.delete(null, "b"), await readdir(layout.signIns)]).toEqual([true, ["a@12"]]);
+});
+
+test("the developer keeps the tokens that an unknown agent has refreshed in the copy of their tenant", async () => {
+  const { layout, store } = await open();
+  for (const name of ["a@1", "a@1.tenants/dev", "b@1", "b@1.tenants/acme"]) await mkdir(join(layout.signIns, name), { recursive: true });
+  const folders = await Promise.all(["a", "b", "c"].map((agentType) => store.folderOfGateway("dev", agentType)));
+  expect(folders).toEqual([join(layout.signIns, "a@1.tenants/dev"), join(layout.signIns, "b@1"), undefined]);
+});
+
+test("only the operator who has made an unused sign-in claims it, and replaces no personal one", async () => {
+  const { store } = await open();
+  const journal = [{ actor: "operator:bob" }];
+  const [storage, platform] = [{ transact: vi.fn() }, { transact: vi.fn(), query: async () => journal }];
+  const members = { current: async () => BOB };
+  const signIns = new StoredSignIns(stub({ store, storage, platform, members, gateways: ALONE, onChange: vi.fn(), now: Date.now }));
+  const claim = (owner: typeof BOB) => signIns.claim({ owner, agentType: "a", actor: BY_GATEWAY });
+  await expect(claim(BOB)).rejects.toMatchObject({ code: "NOT_FOUND" });
+  await store.write(null, "a", FILES);
+  await expect(claim({ ...BOB, userId: "ada" })).rejects.toMatchObject({ code: "FORBIDDEN" });
+  const claims = await Promise.allSettled([claim(BOB), claim({ ...BOB, tenantId: "other" })]);
+  expect(claims.map(({ status }) => status)).toEqual(["fulfilled", "rejected"]);
+  expect(await Promise.all((await store.list(BOB)).map((signIn) => store.read(signIn)))).toEqual([FILES]);
+  await store.write(null, "a", FILES);
+  await expect(claim(BOB)).rejects.toMatchObject({ code: "CONFLICT" });
+  expect(await store.list(null)).toHaveLength(1);
 });
 
 test("changes of sign-ins are recorded and reach agents, and a removal deletes only those up to its time", async () => {

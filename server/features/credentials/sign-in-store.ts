@@ -1,4 +1,4 @@
-import { readdirSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { SignInFiles } from "../../agents/runtime/sign-in-context.ts";
 import type { Person } from "../../core/request/membership.ts";
@@ -6,6 +6,7 @@ import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { ON_DISK, type SmallFiles } from "../../core/util/small-files.ts";
 import { isMissing } from "../../files/workspace/direct-call.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
+import { listFiles } from "../../sessions/sign-ins/sign-in-home.ts";
 
 /** The stored sign-in of an agent. */
 export interface StoredSignIn {
@@ -16,7 +17,7 @@ export interface StoredSignIn {
   readonly folder: string;
 }
 
-/** Name of a sign-in's folder: the agent type, the time, and a suffix while it is being written, or for the copies of `tenantCopyOf`. */
+/** Name of a sign-in's folder: the agent type, the time, and a suffix while it is being written, or for the copies of tenants up to 0.4.0. */
 const FOLDER_NAME = /^(.+)@(\d+)(\.new|\.tenants)?$/;
 
 /**
@@ -44,6 +45,18 @@ export class SignInStore {
 
   async find(owner: Person | null, agentType: string): Promise<StoredSignIn | null> {
     return (await this.list(owner)).find((signIn) => signIn.agentType === agentType) ?? null;
+  }
+
+  /** Returns the folder of the gateway's sign-in. Up to 0.4.0, unknown agents refreshed a copy for their tenant, which has the newer tokens. */
+  async folderOfGateway(tenantId: string, agentType: string): Promise<string | undefined> {
+    const folder = (await this.find(null, agentType))?.folder;
+    return folder && [join(`${folder}.tenants`, tenantId), folder].find(existsSync);
+  }
+
+  /** Returns the files of a stored sign-in. */
+  async read({ folder }: StoredSignIn): Promise<SignInFiles> {
+    const read = async (path: string) => [path, Buffer.from((await this.#files.read(join(folder, path))) ?? "")] as const;
+    return new Map(await Promise.all((await listFiles(folder)).map(read)));
   }
 
   /** Stores a sign-in in place of earlier ones. */
@@ -80,17 +93,5 @@ export class SignInStore {
 
   #rootOf(owner: Person | null): string {
     return owner === null ? this.#layout.signIns : this.#layout.personalSignIns(owner.tenantId, owner.userId);
-  }
-}
-
-/** Returns the types of the agents that are signed in for all tenants; none if the folder cannot be read. */
-export function agentsSignedInForAll(layout: Layout): string[] {
-  try {
-    return readdirSync(layout.signIns).flatMap((name) => {
-      const [, agentType = [], , suffix] = FOLDER_NAME.exec(name) ?? [];
-      return suffix === undefined ? agentType : [];
-    });
-  } catch {
-    return [];
   }
 }

@@ -20,8 +20,9 @@ interface Removal {
 }
 
 const REMOVAL_JOB: JobType<Removal> = "credential.remove_personal";
+const LAST_SIGNER = "SELECT actor FROM journal WHERE subject = ? AND type = 'agent.signed_in' ORDER BY sequence DESC LIMIT 1";
 
-export interface StoredSignInsOptions extends Pick<ModuleContext, "storage" | "platform" | "now"> {
+export interface StoredSignInsOptions extends Pick<ModuleContext, "storage" | "platform" | "gateways" | "now"> {
   readonly store: SignInStore;
   readonly members: Pick<MemberDirectory, "current">;
   /**
@@ -83,6 +84,30 @@ export class StoredSignIns implements SignInKeeper {
       if (error instanceof GatewayError && error.code === "FORBIDDEN") await store.delete(owner, agentType);
       throw error;
     }
+  }
+
+  /**
+   * Makes a sign-in of the gateway the personal one of the operator who has made it.
+   *
+   * @throws GatewayError NOT_FOUND, FORBIDDEN, CONFLICT
+   */
+  claim(change: SignInChange & { readonly owner: Person }): Promise<void> {
+    const { store, platform, gateways } = this.#options;
+    const { owner, agentType } = change;
+    // Two copies would spend each other's refresh token.
+    return gateways.queue("sign-ins").run(agentType, async () => {
+      const stored = await store.find(null, agentType);
+      if (stored === null) throw new GatewayError("NOT_FOUND", "No unused sign-in of this agent is stored.");
+      const [signer] = await platform.query<{ actor: string }>(LAST_SIGNER, [`agents/${agentType}`]);
+      if (signer !== undefined && signer.actor.replace(/^\w+:/, "") !== owner.userId) {
+        throw new GatewayError("FORBIDDEN", "Another operator has made this sign-in, and only they can take it. Sign in yourself.");
+      }
+      if ((await store.find(owner, agentType)) !== null) {
+        throw new GatewayError("CONFLICT", "You already have a personal sign-in of this agent. Delete one of the two.");
+      }
+      await this.keep(change, await store.read(stored));
+      await this.signOut({ ...change, owner: null });
+    });
   }
 
   /** @throws GatewayError NOT_FOUND */

@@ -414,6 +414,7 @@ export class AgentDriver {
         ...environment,
         entry: agent.entry,
         meter: this.#meter,
+        onSecrets: (secrets) => this.#secrets.add(secrets),
         share: sharing && { sharing, role: "agent" },
         mcpServers: mcpServers(),
         report: (event) => this.#sandboxReports.report(event),

@@ -17,46 +17,47 @@ const KNOWN = ".codex/auth.json";
 const [OLD, NEW] = ['{"access_token":"old"}', '{"access_token":"new"}'];
 const isolation = { launcher: { kind: "bubblewrap" }, hidden: [], read: [], hosts: [], sharesNetwork: true } as unknown as Isolation;
 
+const KEY = '{"OPENAI_API_KEY":"key"}';
+
 test.each([
-  { place: "stored", path: KNOWN, tenantId: "acme", next: OLD, original: OLD },
-  { place: "stored", path: ".other/tokens", tenantId: "acme", next: NEW, original: OLD },
-  { place: "named", path: KNOWN, tenantId: "acme", next: OLD, original: OLD },
-  { place: "inherited", path: KNOWN, tenantId: "acme", next: OLD, original: OLD },
-  { place: "inherited", path: KNOWN, tenantId: "dev", next: NEW, original: NEW },
-  { place: "personal", path: KNOWN, tenantId: "acme", next: NEW, original: NEW },
-])(
-  "after a session of $tenantId has changed the $place $path, the original is $original",
-  async ({ place, path, tenantId, next, original }) => {
-    const [layout, workspace, other] = [new Layout(await folderWith()), await folderWith(), await folderWith()];
-    const store = { stored: layout.signIns, personal: layout.personalSignIns(tenantId, "ada") }[place];
-    const signInFolder = store && join(store, "coder@1");
-    const folder = signInFolder ?? other;
-    await mkdir(folder, { recursive: true });
-    await writeHomeFile(folder, path, OLD);
-    const env = place === "named" ? { CODEX_HOME: join(folder, ".codex") } : {};
-    const homes = new SessionHomes({
-      ...{ layout, developerTenant: "dev", now: Date.now },
-      catalogue: new AgentCatalogue({ coder: { runtime: "acp", command: "codex-acp", env } }),
-      env: { HOME: place === "inherited" ? folder : await folderWith() },
-      logger: pino({ enabled: false }),
-    });
-    /** Runs a session that replaces its tokens, and returns those that it has received. */
-    const run = async (tenant: string, id: string) => {
-      const starting = { tenantId: tenant, session: { id, agentType: "coder" }, workspace } as StartingSession;
-      const { home } = await homes.provide(starting, { ...NO_LAUNCH_SETTINGS, isolation, signInFolder });
-      expect(JSON.stringify(home?.mounts)).not.toContain(folder);
-      const copies = new SignInCopies(layout.home(id), home?.signIns ?? [], (error) => expect.unreachable(String(error)));
-      await copies.open();
-      const received = await readHomeFile(layout.home(id), path);
-      await writeHomeFile(layout.home(id), path, NEW);
-      await copies.close();
-      return received;
-    };
-    expect([await run(tenantId, "one"), await run(tenantId, "two")]).toEqual([OLD, next]);
-    if (place !== "personal") expect(await run("globex", "three")).toBe(original);
-    expect(await readHomeFile(folder, path)).toBe(original);
-  },
-);
+  { place: "stored", tenantId: "dev", text: OLD, received: [OLD, NEW] },
+  { place: "personal", tenantId: "acme", text: OLD, received: [OLD, NEW] },
+  { place: "inherited", tenantId: "dev", text: OLD, received: [OLD, NEW] },
+  { place: "inherited", tenantId: "acme", text: OLD, received: [null, null] },
+  { place: "named", tenantId: "acme", text: OLD, received: [null, null] },
+  { place: "named", tenantId: "acme", text: KEY, received: [KEY, KEY] },
+])("of the $place sign-in $text, two sessions of $tenantId receive $received", async ({ place, tenantId, text, received }) => {
+  const [layout, workspace, other] = [new Layout(await folderWith()), await folderWith(), await folderWith()];
+  const store = { stored: layout.signIns, personal: layout.personalSignIns(tenantId, "ada") }[place];
+  const signInFolder = store && join(store, "coder@1");
+  const folder = signInFolder ?? other;
+  await mkdir(folder, { recursive: true });
+  await writeHomeFile(folder, KNOWN, text);
+  const env = place === "named" ? { CODEX_HOME: join(folder, ".codex") } : {};
+  const homes = new SessionHomes({
+    ...{ layout, developerTenant: "dev", now: Date.now },
+    catalogue: new AgentCatalogue({ coder: { runtime: "acp", command: "codex-acp", env } }),
+    env: { HOME: place === "inherited" ? folder : await folderWith() },
+    logger: pino({ enabled: false }),
+  });
+  const starting = (id: string) => ({ tenantId, session: { id, agentType: "coder", source: null }, workspace }) as StartingSession;
+  /** Runs a session that replaces its tokens, and returns those that it has received. */
+  const run = async (id: string) => {
+    const { home } = await homes.provide(starting(id), { ...NO_LAUNCH_SETTINGS, isolation, signInFolder });
+    expect(JSON.stringify(home?.mounts)).not.toContain(folder);
+    const copies = new SignInCopies(layout.home(id), home?.signIns ?? [], (error) => expect.unreachable(String(error)));
+    await copies.open();
+    const copy = await readHomeFile(layout.home(id), KNOWN);
+    await writeHomeFile(layout.home(id), KNOWN, NEW);
+    await copies.close();
+    return copy;
+  };
+  expect([await run("one"), await run("two")]).toEqual(received);
+  expect(await readHomeFile(folder, KNOWN)).toBe(received[1] ?? text);
+  // Without a sandbox, the agent works in the named folder itself, unless that has a subscription.
+  const { environment } = await homes.provide(starting("three"), NO_LAUNCH_SETTINGS);
+  if (place === "named") expect(environment?.["CODEX_HOME"] === env.CODEX_HOME).toBe(text === KEY);
+});
 
 test("only the developer's sessions without a sandbox and a stored sign-in find the keychains of macOS", async () => {
   const [layout, workspace, HOME] = [

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
-import type { AcpAgent, AgentConfig } from "../../../generated/gateway/types.ts";
+import type { AgentConfig } from "../../../generated/gateway/types.ts";
 import { isProgram } from "../../agents/agent-problems.ts";
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
 import { removeFromHome } from "../../agents/home/home-files.ts";
@@ -20,9 +20,7 @@ import { findHomeSources, formerAgentFolders } from "../../agents/home/home-sour
 import { KEYCHAINS } from "../../agents/home/home-tools.ts";
 import { cacheEnvironment, PackageCaches } from "../../agents/home/package-caches.ts";
 import { findPackageMirrors, NO_MIRRORS, type PackageMirrors } from "../../agents/home/package-mirrors.ts";
-import { shareSignIn } from "../../agents/home/shared-sign-ins.ts";
 import { isModelKey, knownAgentNamed, knownAgentOf } from "../../agents/known-agents.ts";
-import type { SignInFile } from "../../agents/process/isolation.ts";
 import { type Environment, isOwnMachine, minimalEnvironment } from "../../agents/process/process-environment.ts";
 import type { AgentLaunchSettings } from "../../agents/runtime/agent-runtime.ts";
 import { prefersSignIn } from "../../agents/sandbox/keys/inherited-config.ts";
@@ -45,8 +43,6 @@ export interface SessionHomesOptions extends Pick<ModuleContext, "logger" | "now
   readonly catalogue: Pick<AgentCatalogue, "driven" | "entries">;
   /** The tenant of the developer who runs the gateway; null outside of development mode. With it, sessions inherit from the gateway's home. */
   readonly developerTenant: string | null;
-  /** Replaces `shareSignIn`. */
-  readonly share?: typeof shareSignIn;
   /** The gateway's environment. */
   readonly env: Readonly<NodeJS.ProcessEnv>;
 }
@@ -102,6 +98,8 @@ export class SessionHomes {
     );
     const all = isolation === undefined || !isOfOperator ? [] : (await this.#operatorFiles(entry, true, undefined)).settings;
     const otherSettings = all.filter(({ path }) => !operatorSettings.some((file) => file.path === path));
+    // A stored sign-in is always that of the person for whom the session works.
+    const isOwn = earlier.signInFolder !== undefined || starting.tenantId === this.#options.developerTenant;
     return {
       // These replace the entry's own variables: all tenants would share a cache that it names.
       environment: { ...mirrors.environment, ...cacheEnvironment(cache, home), ...setup.environment, ...plan.environment },
@@ -113,7 +111,7 @@ export class SessionHomes {
         ...(readable.length > 0 && { readable }),
         ...(setup.needs.length > 0 && { hookNeeds: setup.needs }),
         ...(entry.runtime === "acp" && deletesIn === undefined
-          ? { signIns: await this.#signIns(entry, plan, starting, earlier), operatorSettings, otherSettings }
+          ? { signIns: plan.signIns.map((file) => ({ ...file, isOwn })), operatorSettings, otherSettings }
           : {}),
         ...(deletesIn === "shared" && hasMounts && isOfOperator ? { mountsGatewayHome: true } : {}),
       },
@@ -202,18 +200,6 @@ export class SessionHomes {
     return deletesIn === "shared" ? folders : withoutSettingsFolders(entry, folders);
   }
 
-  /** A session may refresh only the personal sign-in of its creator, or the one in the home of the developer for whom it works. */
-  async #signIns(
-    entry: AcpAgent,
-    { signIns }: HomePlan,
-    { tenantId }: StartingSession,
-    { signInFolder }: AgentLaunchSettings,
-  ): Promise<SignInFile[]> {
-    const { layout, developerTenant, share = shareSignIn } = this.#options;
-    const isOwn = signInFolder === undefined ? tenantId === developerTenant : isWithin(layout.tenantFiles(tenantId), signInFolder);
-    return Promise.all(signIns.map((file) => (isOwn ? { ...file, isOwn } : share(file, entry, tenantId))));
-  }
-
   /** Whether a session works for the gateway's user. Only then does it receive that user's mirrors, MCP servers and memory. */
   #isDeveloper({ tenantId, deletesIn }: StartingSession, { tenantLimits }: AgentLaunchSettings): boolean {
     const { developerTenant, env } = this.#options;
@@ -260,6 +246,7 @@ export class SessionHomes {
       inherits,
       isSandboxed: true,
       sharesSignIn: true,
+      isDeveloper: this.#options.developerTenant !== null,
       signInFolder,
     });
   }
@@ -268,7 +255,7 @@ export class SessionHomes {
     entry: AgentConfig,
     home: string,
     shared: Environment,
-    { deletesIn }: StartingSession,
+    { tenantId, deletesIn }: StartingSession,
     earlier: AgentLaunchSettings,
   ): Promise<HomePlan> {
     const { env, developerTenant } = this.#options;
@@ -279,7 +266,8 @@ export class SessionHomes {
     if (earlier.tenantLimits !== undefined)
       return findHomeSources({ ...situation, inherits: false, sharesSignIn: false, signInFolder: undefined });
     const sharesSignIn = (developerTenant !== null || !isolation?.isRequired) && !hasModelKey(earlier.environment);
-    if (deletesIn !== "shared") return findHomeSources({ ...situation, own: this.#own(entry), sharesSignIn, signInFolder });
+    const isDeveloper = tenantId === developerTenant;
+    if (deletesIn !== "shared") return findHomeSources({ ...situation, own: this.#own(entry), sharesSignIn, isDeveloper, signInFolder });
     const plan = planHome({ ...situation, sharesSignIn: true, signInFolder: undefined });
     // No program of a member runs during a deletion, unless a session has left one in a folder of the entry.
     if (plan.sharedFolders.length > 0) return plan;

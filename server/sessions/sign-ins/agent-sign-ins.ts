@@ -28,7 +28,7 @@ export type SignInCall = {
 
 /** A change of an agent's sign-in. */
 export interface SignInChange {
-  /** The member whose sessions use it; null if it is for all tenants. */
+  /** The member whose sessions use it; null for the developer's own gateway, where it serves all sessions. */
   readonly owner: Person | null;
   readonly agentType: string;
   readonly actor: Actor;
@@ -59,9 +59,9 @@ export class AgentSignIns {
   }
 
   /**
-   * Starts a sign-in, and cancels earlier ones: all of a member, or those of the same agent that are for all tenants.
+   * Starts a sign-in, and cancels earlier ones: all of a member, or those of the gateway for the same agent.
    *
-   * @param isPersonal whether it is for the caller's own sessions instead of all tenants
+   * @param isPersonal whether it is for the caller's own sessions instead of the gateway
    * @throws GatewayError AGENT_NOT_FOUND, AGENT_UNAVAILABLE; OwnedElsewhereError
    */
   async start(
@@ -145,7 +145,7 @@ interface RunningSignInOptions extends Pick<SignInRun, "caller" | "isPersonal"> 
 class RunningSignIn {
   /** Resolves when the agent's program has exited. */
   readonly ended: Promise<void>;
-  /** The member whose sessions use it; null if it is for all tenants. */
+  /** See `SignInChange`. */
   readonly owner: Person | null;
   readonly #abort = new AbortController();
   #state: AgentSignIn;

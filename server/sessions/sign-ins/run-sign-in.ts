@@ -40,13 +40,13 @@ export interface SignInRunOptions extends Pick<ModuleContext, "logger"> {
 export interface SignInRun extends Pick<SignInContext, "methodId" | "signal" | "report" | "readCodes"> {
   readonly agentType: string;
   readonly caller: Person;
-  /** Whether it is for the caller's own sessions instead of all tenants. */
+  /** Whether it is for the caller's own sessions instead of the developer's gateway. */
   readonly isPersonal: boolean;
 }
 
 /**
  * Signs an agent in, in a sandbox like that of its sessions and with a scratch home. Returns the files of the sign-in. There are none if
- * the agent keeps it elsewhere, which only a sign-in for all tenants may do.
+ * the agent keeps it elsewhere, which only a sign-in of the gateway may do.
  *
  * @throws AgentError
  */

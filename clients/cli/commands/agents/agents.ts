@@ -1,6 +1,6 @@
 import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
-import type { AgentCheck, AgentProgram, AgentSignIn, NewAgent, ProgramInstallation, RestClient } from "#sdk";
+import type { AgentCheck, AgentProgram, AgentSignIn, NewAgent, ProgramInstallation, RestClient, SignedInAgent } from "#sdk";
 import { accountText } from "../../../shared/account-text.ts";
 import { programStatus } from "../../../shared/program-status.ts";
 import { parseLabels } from "../../../shared/worker-labels.ts";
@@ -17,7 +17,7 @@ import { harmless, oneLine } from "../../style.ts";
 const MESSAGE_LENGTH = 500;
 
 const PERSONAL = {
-  personal: { about: "for the sessions that you create (default: for all tenants, as an operator)" },
+  personal: { about: "for the sessions that you create (default: as an operator)" },
 } as const;
 
 const SIGN_IN_POLL_MS = 500;
@@ -124,9 +124,9 @@ export const COMMANDS = [
   }),
   command({
     name: "agents sign-in",
-    about: "sign an agent in at its provider, for your own sessions or for all tenants",
+    about: "sign an agent in with your subscription",
     details:
-      "Shows the link or the device code of the agent's program, and reads a code from standard input if the agent needs one. Ctrl-C cancels.",
+      "On your own gateway, the sign-in serves all sessions. On a team's server, it serves only those that you create. Shows the link or the device code of the agent's program, and reads a code from standard input if the agent needs one. Ctrl-C cancels.",
     example: "diminuendo agents sign-in codex --personal",
     arguments: [{ name: "AGENT" }],
     options: { method: { value: "ID", about: "sign-in method; by default the agent's first" }, ...PERSONAL },
@@ -147,7 +147,19 @@ export const COMMANDS = [
     async run({ options: { personal }, rest }) {
       const found = await Array.fromAsync((personal ? rest.personalSignedInAgents : rest.signedInAgents).list());
       const none = `No agent is signed in. Sign one in with: diminuendo agents sign-in AGENT${personal ? " --personal" : ""}`;
-      return listing(found, ["AGENT", "SIGNED IN"], ({ agentType, signedInAt }) => [agentType, signedInAt.slice(0, 10)], none);
+      const since = ({ agentType, signedInAt, isUnused }: SignedInAgent) =>
+        `${signedInAt.slice(0, 10)}${isUnused ? `, unused. To use it yourself, run: diminuendo agents claim ${agentType}` : ""}`;
+      return listing(found, ["AGENT", "SIGNED IN"], (signIn) => [signIn.agentType, since(signIn)], none);
+    },
+  }),
+  command({
+    name: "agents claim",
+    about: "make a sign-in that you have stored for all tenants your personal one, as an operator",
+    example: "diminuendo agents claim codex",
+    arguments: [{ name: "AGENT" }],
+    async run({ args: [agentType], rest }) {
+      await rest.signedInAgents.claim({ agentType });
+      return { json: { agentType, claimed: true }, note: "The sign-in now serves the sessions that you create." };
     },
   }),
   command({

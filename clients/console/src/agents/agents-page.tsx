@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { Agent, AgentCheck, AgentPricing, TokenPricing } from "#sdk";
+import type { Agent, AgentCheck, AgentPricing, SignedInAgent, TokenPricing } from "#sdk";
 import { accountText } from "../../../shared/account-text.ts";
 import { isFree } from "../../../shared/price-amounts.ts";
 import { SANDBOX_SWITCH, sandboxNotes } from "../../../shared/sandbox-notes.ts";
@@ -11,6 +11,7 @@ import { rest } from "../gateway/rest.ts";
 import { useIsOperator } from "../gateway/use-may-see.ts";
 import { McpDialog } from "../mcp/mcp-dialog.tsx";
 import { counted, formatDate } from "../page/format.ts";
+import { attempt } from "../page/problems.ts";
 import { SettingsFrame } from "../settings/settings-frame.tsx";
 import { ProgramList } from "../setup/program-list.tsx";
 import { Button } from "../ui/button.tsx";
@@ -66,7 +67,7 @@ function Agents(): JSX.Element {
           key={agent.agentType}
           agent={agent}
           maySignIn={isOperator && agent.kind === "acp" && agent.editable !== true}
-          signedInAt={signedIn.value?.find(({ agentType }) => agentType === agent.agentType)?.signedInAt}
+          signIn={signedIn.value?.find(({ agentType }) => agentType === agent.agentType)}
           onSignInChange={signedIn.reload}
           onDelete={list.reload}
         />
@@ -80,13 +81,13 @@ type Test = "running" | Pick<AgentCheck, "ready" | "message" | "account">;
 interface AgentRowProps {
   readonly agent: Agent;
   readonly maySignIn: boolean;
-  /** Time of its sign-in for all tenants; undefined if it has none. */
-  readonly signedInAt: string | undefined;
+  /** The operator's sign-in; undefined if there is none. */
+  readonly signIn: SignedInAgent | undefined;
   readonly onSignInChange: () => void;
   readonly onDelete: () => void;
 }
 
-function AgentRow({ agent, maySignIn, signedInAt, onSignInChange, onDelete }: AgentRowProps): JSX.Element {
+function AgentRow({ agent, maySignIn, signIn, onSignInChange, onDelete }: AgentRowProps): JSX.Element {
   const { agentType, title, description, problem, models = [], pricing } = agent;
   const [test, setTest] = useState<Test | null>(null);
   const [signing, setSigning] = useState<"in" | "out" | null>(null);
@@ -113,8 +114,9 @@ function AgentRow({ agent, maySignIn, signedInAt, onSignInChange, onDelete }: Ag
         <span dir="auto">{title}</span> <code class="soft">{agentType}</code>
         {description !== "" && <p class="soft">{description}</p>}
         <p class="soft">
-          {[...agentFacts(agent), ...(signedInAt === undefined ? [] : [`signed in for everybody ${formatDate(signedInAt)}`])].join(" · ")}
+          {[...agentFacts(agent), ...(signIn === undefined ? [] : [`signed in ${formatDate(signIn.signedInAt)}`])].join(" · ")}
         </p>
+        {signIn?.isUnused && <p class="bad">No session uses this sign-in, because a subscription serves only one person.</p>}
         {agent.editable !== true &&
           models.slice(1).map((other) => (
             <p key={other.model} class="soft">
@@ -141,12 +143,17 @@ function AgentRow({ agent, maySignIn, signedInAt, onSignInChange, onDelete }: Ag
           </p>
         )}
       </div>
-      {maySignIn && signedInAt === undefined && (
-        <Button aria-label={`Sign in for everybody: ${title}`} onClick={() => setSigning("in")}>
-          Sign in for everybody
+      {maySignIn && signIn === undefined && (
+        <Button aria-label={`Sign in ${title}`} onClick={() => setSigning("in")}>
+          Sign in
         </Button>
       )}
-      {signedInAt !== undefined && (
+      {signIn?.isUnused && (
+        <Button aria-label={`Make it mine: ${title}`} onClick={() => attempt(rest.signedInAgents.claim({ agentType }).finally(closeSignIn))}>
+          Make it mine
+        </Button>
+      )}
+      {signIn !== undefined && (
         <Button aria-label={`Sign out ${title}`} onClick={() => setSigning("out")}>
           Sign out
         </Button>

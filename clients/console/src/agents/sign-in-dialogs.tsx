@@ -12,7 +12,7 @@ const POLL_MS = 1000;
 
 export interface SignInDialogProps {
   readonly agent: Pick<Agent, "agentType" | "title">;
-  /** Whether the sign-in is for the person's own sessions instead of all tenants. */
+  /** Whether the sign-in is that of a member instead of an operator. */
   readonly isPersonal?: boolean;
   readonly onClose: () => void;
 }
@@ -28,7 +28,7 @@ export function SignInDialog({ agent, isPersonal = false, onClose }: SignInDialo
       <p class="soft">
         {isPersonal
           ? "Only sessions that you create use this sign-in."
-          : "Sessions of all tenants use this sign-in, unless they have a key or a sign-in of their own."}
+          : "On your own gateway, all sessions without a key use this sign-in. On a team's server, only those that you create use it."}
       </p>
       {methods.length > 1 && status !== "complete" && (
         <Choice

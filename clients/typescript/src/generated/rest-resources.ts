@@ -2509,6 +2509,10 @@ export interface SignedInAgentsDeleteParams {
   readonly agentType: AgentType;
 }
 
+export interface SignedInAgentsClaimParams {
+  readonly agentType: AgentType;
+}
+
 export interface InvitationsListParams {
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
   readonly limit?: number;
@@ -6699,7 +6703,8 @@ export class SignedInAgentsRest {
   }
 
   /**
-   * Lists the agents that operators have signed in for all tenants. Omits sign-ins in the home folder of the gateway's user.
+   * Lists the sign-ins of an operator. In development mode, these are the gateway's, without those in the home folder of its user. On a
+   * team's server, they are the unused ones, and the caller's personal ones of other agents.
    *
    * `GET /api/v1/signed-in-agents`.
    */
@@ -6708,12 +6713,22 @@ export class SignedInAgentsRest {
   }
 
   /**
-   * Signs an agent out for all tenants. Deletes the stored sign-in, without revoking it at the provider.
+   * Signs an agent out. Deletes the sign-in that the list has, without revoking it at the provider.
    *
    * `DELETE /api/v1/signed-in-agents/{agentType}`.
    */
   delete(input: SignedInAgentsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
     return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/signed-in-agents/{agentType}","body":"none","statuses":[204]}, input, options);
+  }
+
+  /**
+   * Makes an unused sign-in the caller's personal one in their tenant. Fails with `FORBIDDEN` if the operators' journal shows that somebody
+   * else has made it. Fails with `CONFLICT` if the caller has a personal sign-in of the agent, and in development mode.
+   *
+   * `POST /api/v1/signed-in-agents/{agentType}/claim`.
+   */
+  claim(input: SignedInAgentsClaimParams, options?: RequestOptions): Promise<Answer<null>> {
+    return this.#rest.request<null>({"method":"POST","path":"/api/v1/signed-in-agents/{agentType}/claim","body":"none","statuses":[204]}, input, options);
   }
 }
 

@@ -4,6 +4,7 @@ import { safeMessage, truncate } from "../../../core/security/error-message.ts";
 import { type Fields, fieldsOf, isRecord, objectsIn, textField } from "../../../core/util/objects.ts";
 import { announcesSignIn } from "../../known-agents.ts";
 import type { Environment } from "../../process/process-environment.ts";
+import { type Sandbox, withFreshSignIn } from "../../process/sandbox.ts";
 import { AgentError } from "../../runtime/agent-runtime.ts";
 import { blamesKey } from "../../runtime/blames-key.ts";
 import { codexKeyRequest } from "../../user-setup/codex-key.ts";
@@ -19,14 +20,15 @@ const MAX_ACCOUNT_TEXT_LENGTH = 200;
 /** Names of variables that hold a key. */
 const KEY_VARIABLE_NAME = /KEY|TOKEN/i;
 
+const NEEDS_KEY = "A subscription serves only its owner, so automations, rooms, integrations, API keys and shared sessions need a key.";
+
 /** Failure because the agent's key is missing or rejected. */
 export class KeyError extends AgentError {}
 
-export interface AuthenticationOptions {
+export interface AuthenticationOptions extends Pick<KeyProblem, "isPersonal" | "needsKey"> {
   readonly agent: ClientContext;
   readonly entry: AcpAgent;
-  /** See `KeyProblem`. */
-  readonly isPersonal?: boolean | undefined;
+  readonly sandbox?: Sandbox;
   /** The agent's variables, unless it has a private home. Its sign-in is then that of the gateway's user, and must not change. */
   readonly sharedHomeEnvironment?: Readonly<Environment> | undefined;
   readonly setup: Pick<AgentSetup, "known" | "accountChanged">;
@@ -82,7 +84,7 @@ export class Authentication {
    */
   async run<T>(run: () => Promise<T>): Promise<T> {
     try {
-      const result = await run().catch(async (error: unknown) => {
+      const result = await withFreshSignIn(this.#options.sandbox, run).catch(async (error: unknown) => {
         const methodId = this.#methodId;
         // A provider of the agent's own configuration can still require its sign-in before the first session.
         const isUseless = this.#isFresh || (this.#isExternal && this.#hasOpened);
@@ -119,12 +121,13 @@ export class Authentication {
    * @param reason the agent's own explanation
    */
   keyError(reason?: string): KeyError {
-    const { entry, setup, isPersonal } = this.#options;
+    const { entry, setup, isPersonal, needsKey } = this.#options;
     const offered = this.#methodId === undefined && !this.#hasOpened ? this.#offered : [];
     const remedy = keyRemedy(entry, {
       isSignedOut: this.#isSignedOut,
       canSignIn: setup.known?.signIn?.methods.length !== 0,
       isPersonal,
+      needsKey,
       offered,
     });
     const message = safeMessage(reason === undefined ? remedy : `${remedy} The agent reports: ${reason}`);
@@ -186,12 +189,15 @@ interface KeyProblem {
   readonly canSignIn: boolean;
   /** Whether the session uses a key or sign-in of its creator. */
   readonly isPersonal?: boolean | undefined;
+  /** See `AgentLaunchSettings`. */
+  readonly needsKey?: boolean | undefined;
   /** Methods to suggest for `authMethod`. */
   readonly offered: readonly string[];
 }
 
 /** Describes why an agent cannot use its provider, and what to do. */
-export function keyRemedy(entry: AcpAgent, { isSignedOut, canSignIn, isPersonal, offered }: KeyProblem, environment = process.env): string {
+export function keyRemedy(entry: AcpAgent, problem: KeyProblem, environment = process.env): string {
+  const { isSignedOut, canSignIn, isPersonal, needsKey, offered } = problem;
   const named = (names: readonly string[] = []) => names.filter((name) => KEY_VARIABLE_NAME.test(name));
   const unset = named(entry.passEnv).filter((name) => !environment[name]);
   const sources = [
@@ -204,11 +210,15 @@ export function keyRemedy(entry: AcpAgent, { isSignedOut, canSignIn, isPersonal,
   if (isPersonal) {
     return `The agent's key or sign-in is missing or rejected. Replace yours with \`diminuendo credentials set --personal\`, or ${signIn}.${methods}`;
   }
+  const pass = unset.length > 0 ? `Set the gateway's variable ${unset.join(" or ")}` : "Pass a key with credentials or passEnv";
+  if (needsKey) {
+    const check = sources.length > 0 ? `Check ${sources.join(" and ")}` : pass;
+    return `The agent's key is missing or rejected. ${NEEDS_KEY} ${check}.${methods}`;
+  }
   if (sources.length > 0) {
     const cause = isSignedOut || offered.length > 0 ? "The agent is not signed in." : "The agent's provider rejects its key.";
     return `${cause} Check ${sources.join(" and ")}, or ${signIn}.${methods}`;
   }
   const cause = isSignedOut ? "The agent has no key and is not signed in." : "The agent's key or sign-in is missing or rejected.";
-  const pass = unset.length > 0 ? `Set the gateway's variable ${unset.join(" or ")}` : "Pass a key with credentials or passEnv";
   return `${cause} ${pass}, or ${signIn}.${methods}`;
 }

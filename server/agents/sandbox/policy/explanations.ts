@@ -36,11 +36,6 @@ export const EXCEPTIONS = {
       "Sessions of all tenants can read and change a folder that the entry in AGENTS_FILE names, such as HOME, and what agents store there.",
     remedy: "Remove HOME, CODEX_HOME, CLAUDE_CONFIG_DIR, GEMINI_CLI_HOME and the XDG variables from the entry, or set SANDBOX=required.",
   },
-  sharedSignIn: {
-    kind: "shared_sign_in",
-    cause: "Sessions of all tenants can read and use the tokens of the sign-in that an operator has stored for the agent.",
-    remedy: "Give tenants or people their own keys or sign-ins, and run: diminuendo agents sign-out AGENT",
-  },
   exemptAgent: {
     kind: "exempt_agent",
     cause: "Another agent runs without a sandbox, so its sessions can read and change the data of all tenants.",

@@ -20,7 +20,6 @@ function policyOf(env: Env, sandbox?: AcpAgent["sandbox"], options: Partial<Sand
     support: { launcher, failure: null },
     catalogue: new AgentCatalogue({ coder: entry, remote: { runtime: "podium", agent: "coder" } }),
     containerAgents: [],
-    signedInAgents: () => [],
     hidden: ["/data"],
     repositoryRoots: [],
     diskSize: 100 * GIB,
@@ -136,17 +135,18 @@ test("in a cluster, a gateway that blocks programs does not hide one that runs t
   for (const state of [await clusterState(blocking, off), await clusterState(off, blocking)]) expect(state?.state).toBe("off");
 });
 
+const WITH_HOME = new AgentCatalogue({ coder: { runtime: "acp", command: "coder", env: { HOME: "/named" } } });
+
 test("a cluster reports each exception of any gateway once, and that a gateway does not answer", async () => {
-  const other = policyOf({}, undefined, { signedInAgents: () => ["coder"] });
+  const other = policyOf({}, undefined, { catalogue: WITH_HOME });
   const { exceptions } = (await clusterState(policyOf({ SANDBOX_HOSTS: "host" }), other, null, other, null)) ?? {};
-  expect(exceptions).toEqual([EXCEPTIONS.chosenNetwork, EXCEPTIONS.sharedSignIn, EXCEPTIONS.unknownGateway]);
+  expect(exceptions).toEqual([EXCEPTIONS.chosenNetwork, EXCEPTIONS.agentFolder, EXCEPTIONS.unknownGateway]);
 });
 
 test.each([
-  ["auto", ["agent_folder", "shared_sign_in"]],
-  ["required", ["shared_sign_in"]],
-])("with %s, an agent with a home of its entry and a sign-in for all tenants has the exceptions %j", (SANDBOX, kinds) => {
-  const catalogue = new AgentCatalogue({ coder: { runtime: "acp", command: "coder", env: { HOME: "/named" } } });
-  const policy = policyOf({ SANDBOX }, undefined, { catalogue, signedInAgents: () => ["coder"] });
+  ["auto", ["agent_folder"]],
+  ["required", []],
+])("with %s, an agent with a home of its entry has the exceptions %j", (SANDBOX, kinds) => {
+  const policy = policyOf({ SANDBOX }, undefined, { catalogue: WITH_HOME });
   expect(stateOf(policy)?.exceptions.map(({ kind }) => kind)).toEqual(kinds);
 });

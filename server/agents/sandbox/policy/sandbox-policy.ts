@@ -21,8 +21,6 @@ export interface SandboxPolicyOptions {
   readonly catalogue: { readonly entries: ReadonlyMap<string, AgentConfig> };
   /** Types of the agents that start `docker` or `podman`. */
   readonly containerAgents: readonly string[];
-  /** Returns the types of the agents that have a stored sign-in for all tenants. */
-  readonly signedInAgents: () => readonly string[];
   /** Paths of the gateway's data and secrets. */
   readonly hidden: readonly string[];
   readonly repositoryRoots: readonly RepositoryRoot[];
@@ -122,12 +120,11 @@ export class SandboxPolicy {
 
   #exceptionsOf(agentType: string): SandboxException[] {
     const { hosts } = this.#settingsOf(agentType);
-    const { config, catalogue, signedInAgents } = this.#options;
+    const { config, catalogue } = this.#options;
     const entry = catalogue.entries.get(agentType);
     return [
       sharesNetwork(hosts ?? []) && EXCEPTIONS.chosenNetwork,
       config.mode !== "required" && entry !== undefined && sharesNamedFolder(entry) && EXCEPTIONS.agentFolder,
-      signedInAgents().includes(agentType) && EXCEPTIONS.sharedSignIn,
     ].filter((exception) => exception !== false);
   }
 

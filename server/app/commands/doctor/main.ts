@@ -11,6 +11,7 @@ import { checkRateLimits } from "./check-rate-limits.ts";
 import { checkSandbox } from "./check-sandbox.ts";
 import { checkAudience, checkIssuers, checkStore } from "./check-services.ts";
 import { checkSizes } from "./check-sizes.ts";
+import { checkSubscriptions } from "./check-subscriptions.ts";
 
 const MARKS = { ok: ["green", "✓"], warning: ["yellow", "!"], failed: ["red", "✗"] } as const;
 
@@ -40,7 +41,7 @@ async function examine(env: NodeJS.ProcessEnv): Promise<Finding[]> {
     checkIssuers(config),
     checkAudience(config),
     // A front runs no agents.
-    ...(config.role === "front" ? [] : [checkAgents(config, env), checkSandbox(config), checkGit(env)]),
+    ...(config.role === "front" ? [] : [checkAgents(config, env), checkSubscriptions(config, env), checkSandbox(config), checkGit(env)]),
     checkRateLimits(config),
     checkRooms(config.roomsFile),
     checkRepositoryRoots(config.repositoryRoots),

@@ -35,7 +35,6 @@ const replace = ({ path, version, content }: KeyRow, former: string): Statement 
 
 /** Key files as encrypted rows. A change is committed behind the fence, together with the entry by which all gateways update their copies. */
 export class DatabaseKeyFiles implements KeyFileStore {
-  readonly hasCopies = true;
   readonly #layout: Layout;
   readonly #rows: KeyRows;
   readonly #logger: Logger;
@@ -106,10 +105,6 @@ export class DatabaseKeyFiles implements KeyFileStore {
       { sql: "DELETE FROM key_files WHERE path = ?", params: [path] },
       { sql: "DELETE FROM key_files WHERE path > ? AND path < ?", params: bounds },
     ]);
-  }
-
-  storeCopy(file: string): Promise<void> {
-    return this.#copies.store(this.#pathOf(file));
   }
 
   readonly sealedRecords = async (tenantId: string): Promise<SealedRecord[]> =>

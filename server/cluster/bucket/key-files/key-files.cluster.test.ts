@@ -63,7 +63,7 @@ test("copies of sign-ins get the newest tokens and end with their rows, also on 
   await two.close();
   for (const folder of all) await refresh(two, folder, "of two");
   await refresh(one, outdated, "of one");
-  await keysOf(one).storeCopy(at(one, outdated, ".agent/token"));
+  await expect.poll(() => keysOf(one).read(at(one, outdated, ".agent/token"))).toBe("of one");
   await keysOf(one).remove(at(one, removed));
   await one.cluster.dropTenant("acme");
   await ON_DISK.write(at(two, "sessions/killed/home.json"), JSON.stringify({ signIns: ["token"] }));

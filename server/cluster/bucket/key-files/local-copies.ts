@@ -72,7 +72,7 @@ export class LocalCopies {
   }
 
   /** Stores the copy of a sign-in's file, if it has changed. */
-  store(path: string): Promise<void> {
+  #store(path: string): Promise<void> {
     const { rows, replace } = this.#options;
     return this.#queue.run("store", async () => {
       const [origin, text] = await this.#queue.run("disk", async () => [this.#origins.get(path), await this.#read(path)] as const);
@@ -107,8 +107,8 @@ export class LocalCopies {
       if (text === null) return this.#remove(unit);
       copies.push({ ...row, text: runsAgents || !isSignIn(unit) ? text : "" });
     }
-    // A new sign-in appears as a whole. The copy of a tenant grows file by file.
-    if (isSignIn(unit) && !dirname(unit).endsWith(".tenants") && !existsSync(this.#locate(unit))) {
+    // A new sign-in appears as a whole.
+    if (isSignIn(unit) && !existsSync(this.#locate(unit))) {
       await ON_DISK.addFolder(this.#locate(unit), new Map(copies.map(({ path, text }) => [relative(unit, path), text])));
     }
     for (const { path, version, text } of copies) {
@@ -145,7 +145,7 @@ export class LocalCopies {
   }
 
   #storeOrWarn(path: string): Promise<void> {
-    return this.store(path).catch((error: unknown) => {
+    return this.#store(path).catch((error: unknown) => {
       if (!this.#isClosed) this.#options.logger.warn({ error }, "storing a refreshed sign-in failed");
     });
   }

@@ -1,14 +1,12 @@
-import { once } from "node:events";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import type { AgentSignIn } from "../../../../generated/gateway/types.ts";
 import { signInAgentEntry } from "../../../agents/acp/testing/start-test-agent.ts";
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
-import { createLogger } from "../../../core/observability/logger.ts";
+import { writeHomeFile } from "../../../agents/home/home-files.ts";
+import { checkSubscriptions } from "../../../app/commands/doctor/check-subscriptions.ts";
+import { readConfig } from "../../../core/config/environment.ts";
 import { ON_DISK } from "../../../core/util/small-files.ts";
-import { SharedRefresh } from "../../../sessions/sign-ins/shared-refresh.ts";
 import { useBucketClusters } from "../../testing/seaweedfs-cluster.ts";
 
 const startCluster = useBucketClusters();
@@ -34,7 +32,7 @@ test("an agent is tested, signed in and out through a front, also for a worker t
   await call("POST", `${path}/code`, { code: "right-all" });
   await expect.poll(() => call("GET", path)).toMatchObject({ status: "complete" });
   expect(await call("GET", "signed-in-agents")).toMatchObject({ items: [{ agentType: "agent" }] });
-  const { signIns } = front.cluster.storage.layout;
+  const signIns = front.cluster.storage.layout.personalSignIns("acme", "ada");
   expect(await ON_DISK.read(join(signIns, ...(await ON_DISK.list(signIns)), ".sign-in-agent/account.json"))).toBe("");
   await first.close();
 
@@ -45,28 +43,34 @@ test("an agent is tested, signed in and out through a front, also for a worker t
   await client.join(sessionId);
   expect(await client.runTurn(sessionId, "go")).toMatchObject({ finalText: expect.stringContaining("right-all") });
   await call("DELETE", "signed-in-agents/agent");
-  expect(await ON_DISK.list(later.cluster.storage.layout.signIns)).toEqual([]);
-  expect(await cluster.query("SELECT FROM key_files WHERE path LIKE 'sign-ins/%'")).toEqual([]);
+  expect(await ON_DISK.list(later.cluster.storage.layout.personalSignIns("acme", "ada"))).toEqual([]);
+  expect(await cluster.query("SELECT FROM key_files WHERE path LIKE '%sign-ins/%'")).toEqual([]);
 });
 
-test("workers that find a shared sign-in expired at the same time spend its refresh token once", async () => {
-  let requests = 0;
-  const provider = createServer((_request, response) => response.end(JSON.stringify({ access_token: `granted ${++requests}` })));
-  await once(provider.listen(0, "127.0.0.1"), "listening");
-  onTestFinished(() => void provider.close());
-  const [path, tokenUrl] = [".claude/.credentials.json", `http://127.0.0.1:${(provider.address() as AddressInfo).port}`];
+test("an operator claims an unused sign-in through a front, and its refreshed tokens reach the other workers", async () => {
   const cluster = await startCluster();
-  const workers = await Promise.all([cluster.start(), cluster.start()]);
-  const { files, layout } = workers[0].cluster.storage;
-  const expired = JSON.stringify({ claudeAiOauth: { accessToken: "old", refreshToken: "once", expiresAt: 1 } });
-  await files.keys.addFolder(join(layout.signIns, "claude@1"), new Map([[path, expired]]));
-  const refreshing = workers.map(async ({ cluster: gateways }) => {
-    const { storage } = gateways;
-    const folder = join(storage.layout.signIns, "claude@1");
-    const refresh = new SharedRefresh({ storage, gateways, logger: createLogger("silent"), filesInUse: async () => [] });
-    expect(await refresh.takeOver({ path, source: { folder, path }, tokenUrl })).toMatchObject({ isKeptFresh: true });
-    await refresh.close();
-    expect(await ON_DISK.read(join(folder, path))).toContain("granted 1");
-  });
-  await Promise.all(refreshing);
+  const start = (GATEWAY_ROLE: string) => cluster.start({ withTokens: true, env: { GATEWAY_ROLE }, config: { operators: ["ada"] } });
+  const [front, one, other] = await Promise.all([start("front"), start("worker"), start("worker")]);
+  const { files, layout } = one.cluster.storage;
+  await files.keys.addFolder(join(layout.signIns, "agent@1"), new Map([[".agent/token", "first"]]));
+  await front.request("GET", "/api/v1/me", { token: ADA });
+  expect((await front.request("POST", "/api/v1/signed-in-agents/agent/claim", { token: ADA })).status).toBe(204);
+  const [name = ""] = await ON_DISK.list(layout.personalSignIns("acme", "ada"));
+  const folderAt = (worker: typeof one) => join(worker.cluster.storage.layout.personalSignIns("acme", "ada"), name);
+  const read = () => ON_DISK.read(join(folderAt(other), ".agent/token"));
+  expect([await read(), await ON_DISK.list(layout.signIns)]).toEqual(["first", []]);
+  await writeHomeFile(folderAt(one), ".agent/token", "refreshed");
+  await expect.poll(read).toBe("refreshed");
+});
+
+test("doctor lists the automations of all tenants that need a key", async () => {
+  const cluster = await startCluster();
+  const agent = signInAgentEntry();
+  const gateway = await cluster.start({ catalogue: new AgentCatalogue({ agent }), withTokens: true });
+  const body = { name: "Nightly", agentType: "agent", prompt: "Go" };
+  expect((await gateway.request("POST", "/api/v1/automations", { token: ADA, body })).status).toBe(201);
+  const agentsFile = join(gateway.dataDir, "agents.json");
+  await ON_DISK.write(agentsFile, JSON.stringify({ agent }));
+  const [finding] = await checkSubscriptions({ ...readConfig({ DATABASE_URL: cluster.databaseUrl, FILES_DIR: cluster.filesDir }), devMode: false, agentsFile }, {});
+  expect(finding?.message).toContain('automation "Nightly" of acme: agent');
 });

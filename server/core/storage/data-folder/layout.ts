@@ -231,7 +231,7 @@ export class Layout {
     return join(this.files, "programs", programId);
   }
 
-  /** Folder with the sign-ins of agents that are for all tenants. */
+  /** Folder with the sign-ins of agents on the developer's own gateway. On a team's server, they are unused ones of 0.4.0 or earlier. */
   get signIns(): string {
     return join(this.files, "sign-ins");
   }

@@ -53,10 +53,6 @@ export interface MirrorFiles {
 
 /** Keys, sign-ins and the other small files that every gateway reads. Sign-ins and host grants can also be read from the disk. */
 export interface KeyFileStore extends SmallFiles {
-  /** Whether each gateway has its own copies of those, so that a lock beside one excludes no other gateway. */
-  readonly hasCopies: boolean;
-  /** Stores the tokens that were written to the copy of a sign-in, unless newer ones are stored. This also happens by itself, soon. */
-  storeCopy(path: string): Promise<void>;
   /** Lists the encrypted files of a tenant; for an empty ID, those of no tenant. */
   readonly sealedRecords: SealedRecords;
 }
@@ -88,6 +84,6 @@ export function folderStore(layout: Layout): FileStore {
 
     mirrors: FOLDER_MIRRORS,
 
-    keys: { ...ON_DISK, hasCopies: false, storeCopy: done, sealedRecords: async () => [] },
+    keys: { ...ON_DISK, sealedRecords: async () => [] },
   };
 }

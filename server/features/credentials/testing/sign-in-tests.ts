@@ -5,15 +5,16 @@ import type { AcpAgent, AgentSignIn } from "../../../../generated/gateway/types.
 import { signInAgentEntry } from "../../../agents/acp/testing/start-test-agent.ts";
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
+import { ON_DISK } from "../../../core/util/small-files.ts";
 import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
 
 const [ADA, BOB, EVE] = ["acme~ada", "acme~bob", "other~eve"];
 
 /** Defines the tests of stored sign-ins, for gateways with a value of `SANDBOX`. */
 export function testStoredSignIns(sandbox: "off" | "required"): void {
-  async function open(fields: Partial<AcpAgent> = {}) {
+  async function open(fields: Partial<AcpAgent> = {}, withTokens = true) {
     const catalogue = new AgentCatalogue({ agent: { ...signInAgentEntry(), outlivesGateway: false, ...fields } });
-    const gateway = await startTestGateway({ catalogue, withTokens: true, env: { SANDBOX: sandbox }, config: { operators: ["ada"] } });
+    const gateway = await startTestGateway({ catalogue, withTokens, env: { SANDBOX: sandbox }, config: { operators: ["ada", "dev-user-001"] } });
     const call = (token: string, method: string, path: string, body?: object) =>
       gateway.request(method, `/api/v1/${path}`, { token, body });
     for (const token of [ADA, BOB]) await call(token, "GET", "me");
@@ -34,22 +35,55 @@ export function testStoredSignIns(sandbox: "off" | "required"): void {
         return end.type === "turn_complete" ? end.finalText : JSON.stringify(end);
       };
     };
-    return { gateway, call, signIn, session, layout: new Layout(gateway.dataDir) };
+    /** Runs a new automation, and returns its run once that has ended. */
+    const automation = async (token: string) => {
+      const body = { name: "Nightly", agentType: "agent", prompt: "go" };
+      const { id } = (await (await call(token, "POST", "automations", body)).json()) as { id: string };
+      await call(token, "POST", `automations/${id}/run`);
+      const read = async () => (await call(token, "GET", `automations/${id}/runs`)).text();
+      await expect.poll(read).toMatch(/"(succeeded|failed)"/);
+      return read();
+    };
+    return { gateway, call, signIn, session, automation, layout: new Layout(gateway.dataDir) };
   }
 
-  test("a member's sign-in serves only their sessions, before that of the gateway, which serves all tenants", async () => {
-    const { call, signIn, session } = await open();
+  test("on a team's server, a sign-in serves only the sessions of its owner, also that of an operator", async () => {
+    const { call, signIn, session, automation } = await open();
     await signIn(BOB, "me/agent-sign-ins", "right-bob");
-    const [ofBob, ofEve] = [await session(BOB), await session(EVE)];
-    expect(await ofEve()).toContain("not signed in");
-    await signIn(ADA, "agent-sign-ins", "right-all");
-    expect(await ofEve()).toContain("right-all");
-    expect((await (await call(ADA, "GET", "agents")).text()).includes("shared_sign_in")).toBe(sandbox === "required");
+    await signIn(ADA, "agent-sign-ins", "right-ada");
+    const [ofAda, ofBob] = [await session(ADA), await session(BOB)];
+    expect(await ofAda()).toContain("right-ada");
     expect(await ofBob()).toContain('{"code":"right-bob","access_token":"[redacted]"}');
+    for (const token of [EVE, "other~ada"]) expect(await (await session(token))()).toContain("not signed in");
+    expect(await automation(ADA)).toContain("automations, rooms, integrations, API keys and shared sessions need a key");
     await call(BOB, "DELETE", "me/signed-in-agents/agent");
-    expect(await ofBob()).toContain("right-all");
+    expect(await ofBob()).toContain("sign-in is missing");
     await call(ADA, "DELETE", "signed-in-agents/agent");
-    expect(await ofEve()).toContain("not signed in");
+    expect(await ofAda()).toContain("sign-in is missing");
+  });
+
+  test("there, a sign-in that was stored for all tenants serves nobody, until its operator claims it", async () => {
+    const { gateway, call, session, layout } = await open();
+    const keys = gateway.cluster?.storage.files.keys ?? ON_DISK;
+    const folder = join((gateway.cluster?.storage.layout ?? layout).signIns, "agent@1");
+    await keys.addFolder(folder, new Map([[".sign-in-agent/account.json", '{"code":"right-all"}']]));
+    const [ofAda, ofBob] = [await session(ADA), await session(BOB)];
+    for (const turn of [ofAda, ofBob, await session(EVE)]) expect(await turn()).toContain("not signed in");
+    const listed = async () => ((await (await call(ADA, "GET", "signed-in-agents")).json()) as { items: object[] }).items;
+    expect(await listed()).toMatchObject([{ agentType: "agent", isUnused: true }]);
+    const claim = async (token: string) => (await call(token, "POST", "signed-in-agents/agent/claim")).status;
+    expect([await claim(BOB), await claim(ADA), await claim(ADA)]).toEqual([403, 204, 404]);
+    expect(await listed()).toEqual([{ agentType: "agent", signedInAt: expect.any(String) }]);
+    expect(await ofAda()).toContain("right-all");
+    expect(await ofBob()).toContain("not signed in");
+  });
+
+  test("on the developer's own gateway, a stored sign-in also serves automations", async () => {
+    const { call, signIn, session, automation } = await open({}, false);
+    await signIn(ADA, "agent-sign-ins", "right-dev");
+    expect(await (await session(ADA))()).toContain("right-dev");
+    expect(await automation(ADA)).toContain('"succeeded"');
+    expect((await call(ADA, "POST", "signed-in-agents/agent/claim")).status).toBe(409);
   });
 
   test("a member's sign-in replaces the operator's key, is private on disk, and ends with the membership", async () => {

@@ -11,7 +11,8 @@ public final class SignedInAgentsService {
   SignedInAgentsService(Caller caller) { this.caller = caller; }
 
   /**
-   * Lists the agents that operators have signed in for all tenants. Omits sign-ins in the home folder of the gateway's user.
+   * Lists the sign-ins of an operator. In development mode, these are the gateway's, without those in the home folder of its user. On a
+   * team's server, they are the unused ones, and the caller's personal ones of other agents.
    * <p>{@code GET /api/v1/signed-in-agents}.
    */
   public SignedInAgentPage list(SignedInAgentsListParams params, CallOption... options) {
@@ -19,7 +20,8 @@ public final class SignedInAgentsService {
   }
 
   /**
-   * Lists the agents that operators have signed in for all tenants. Omits sign-ins in the home folder of the gateway's user.
+   * Lists the sign-ins of an operator. In development mode, these are the gateway's, without those in the home folder of its user. On a
+   * team's server, they are the unused ones, and the caller's personal ones of other agents.
    * <p>{@code GET /api/v1/signed-in-agents}.
    */
   public SignedInAgentPage list(CallOption... options) {
@@ -37,10 +39,19 @@ public final class SignedInAgentsService {
   }
 
   /**
-   * Signs an agent out for all tenants. Deletes the stored sign-in, without revoking it at the provider.
+   * Signs an agent out. Deletes the sign-in that the list has, without revoking it at the provider.
    * <p><code>DELETE /api/v1/signed-in-agents/{agentType}</code>.
    */
   public void delete(String agentType, CallOption... options) {
     caller.perform(new Call("DELETE", "/api/v1/signed-in-agents/{agentType}", Call.Mode.PLAIN, options, 204).path("agentType", agentType));
+  }
+
+  /**
+   * Makes an unused sign-in the caller's personal one in their tenant. Fails with {@code FORBIDDEN} if the operators' journal shows that somebody
+   * else has made it. Fails with {@code CONFLICT} if the caller has a personal sign-in of the agent, and in development mode.
+   * <p><code>POST /api/v1/signed-in-agents/{agentType}/claim</code>.
+   */
+  public void claim(String agentType, CallOption... options) {
+    caller.perform(new Call("POST", "/api/v1/signed-in-agents/{agentType}/claim", Call.Mode.PLAIN, options, 204).path("agentType", agentType));
   }
 }

@@ -11968,7 +11968,8 @@ class SyncSignedInAgentsOperations:
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
     ) -> SignedInAgentPage:
-        """Lists the agents that operators have signed in for all tenants. Omits sign-ins in the home folder of the gateway's user.
+        """Lists the sign-ins of an operator. In development mode, these are the gateway's, without those in the home folder of its user. On a
+        team's server, they are the unused ones, and the caller's personal ones of other agents.
 
         `GET /api/v1/signed-in-agents`.
 
@@ -12015,13 +12016,33 @@ class SyncSignedInAgentsOperations:
         *,
         agent_type: AgentType,
     ) -> None:
-        """Signs an agent out for all tenants. Deletes the stored sign-in, without revoking it at the provider.
+        """Signs an agent out. Deletes the sign-in that the list has, without revoking it at the provider.
 
         `DELETE /api/v1/signed-in-agents/{agentType}`.
         """
         request = Request(
             "DELETE",
             "/api/v1/signed-in-agents/{agentType}",
+            path_parameters={
+                "agentType": agent_type,
+            },
+            statuses=[204],
+        )
+        self._requester.request(request)
+
+    def claim(
+        self,
+        *,
+        agent_type: AgentType,
+    ) -> None:
+        """Makes an unused sign-in the caller's personal one in their tenant. Fails with `FORBIDDEN` if the operators' journal shows that somebody
+        else has made it. Fails with `CONFLICT` if the caller has a personal sign-in of the agent, and in development mode.
+
+        `POST /api/v1/signed-in-agents/{agentType}/claim`.
+        """
+        request = Request(
+            "POST",
+            "/api/v1/signed-in-agents/{agentType}/claim",
             path_parameters={
                 "agentType": agent_type,
             },

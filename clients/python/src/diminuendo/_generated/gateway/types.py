@@ -3244,12 +3244,11 @@ SandboxExceptionKind: TypeAlias = Union[
     str,
     Literal["network"],
     Literal["agent_folder"],
-    Literal["shared_sign_in"],
     Literal["exempt_agent"],
     Literal["unknown_gateway"],
 ]
 """Kind of an exception: `network` for the machine's network, `agent_folder` for a folder that the agent's entry names in place of a home
-folder, `shared_sign_in` for a sign-in that is stored for all tenants, `exempt_agent` for another agent that runs without a sandbox,
+folder, `exempt_agent` for another agent that runs without a sandbox,
 `unknown_gateway` for a gateway of the cluster that has not reported its state. Later versions may add others.
 """
 
@@ -3630,17 +3629,16 @@ class AgentSignIn(TypedDict):
     """A sign-in of an agent's program at its provider.
 
     An agent can sign in if it sends or prints a link, but not by a method that needs a full terminal. It signs in within its sandbox, so
-    `SANDBOX_HOSTS` has to permit its provider. The gateway stores neither the link nor the code. All operators can see those of a sign-in
-    for all tenants, and everyone in a session sees as whom Claude Code or Codex is signed in.
+    `SANDBOX_HOSTS` has to permit its provider. The gateway stores neither the link nor the code. Everyone in a session sees as whom
+    Claude Code or Codex is signed in.
 
     The gateway stores the files of a sign-in for all gateways of a cluster. On a disk, only the gateway's user can read them. For agents
     other than Claude Code, Codex and Gemini CLI, it stores up to 32 text files from the home folder, with 256 KiB in all. A personal sign-in
     fails if the agent keeps it elsewhere. Signing out applies from the next turn.
 
-    Nothing in a session's copy of a shared sign-in goes back to the original. While an agent uses a sign-in of Claude Code or ChatGPT, the
-    gateway refreshes it from 15 minutes before its expiry. If it cannot reach the provider or write to the sign-in's folder, it logs
-    `updating a sign-in failed` and retries each minute. Sign in again if a provider revokes a token early. With Gemini CLI and other
-    providers of OpenCode, each session refreshes its own copy. With other agents, the sessions of a tenant refresh the tenant's copy.
+    A sign-in serves one person. Only the agent's program refreshes its tokens, in the session's copy. The gateway passes them on to the stored
+    sign-in and to the other sessions of that person. If the tokens expire within five minutes, sessions wait with their start or prompt
+    until one of them has refreshed, for up to 20 seconds each.
     """
 
     id: Uuid
@@ -11201,6 +11199,8 @@ class SignedInAgent(TypedDict):
     agentType: AgentType
     signedInAt: Instant
     """Time of the sign-in. The gateway does not know whether the provider still accepts it."""
+    isUnused: NotRequired[bool]
+    """True on a team's server for a sign-in that version 0.4.0 or earlier has stored for all tenants. No session uses it."""
 
 
 class SignedInAgentPage(TypedDict):

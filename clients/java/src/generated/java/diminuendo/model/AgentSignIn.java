@@ -8,15 +8,14 @@ import java.util.List;
 /**
  * A sign-in of an agent's program at its provider.
  * <p>An agent can sign in if it sends or prints a link, but not by a method that needs a full terminal. It signs in within its sandbox, so
- * {@code SANDBOX_HOSTS} has to permit its provider. The gateway stores neither the link nor the code. All operators can see those of a sign-in
- * for all tenants, and everyone in a session sees as whom Claude Code or Codex is signed in.
+ * {@code SANDBOX_HOSTS} has to permit its provider. The gateway stores neither the link nor the code. Everyone in a session sees as whom
+ * Claude Code or Codex is signed in.
  * <p>The gateway stores the files of a sign-in for all gateways of a cluster. On a disk, only the gateway's user can read them. For agents
  * other than Claude Code, Codex and Gemini CLI, it stores up to 32 text files from the home folder, with 256 KiB in all. A personal sign-in
  * fails if the agent keeps it elsewhere. Signing out applies from the next turn.
- * <p>Nothing in a session's copy of a shared sign-in goes back to the original. While an agent uses a sign-in of Claude Code or ChatGPT, the
- * gateway refreshes it from 15 minutes before its expiry. If it cannot reach the provider or write to the sign-in's folder, it logs
- * {@code updating a sign-in failed} and retries each minute. Sign in again if a provider revokes a token early. With Gemini CLI and other
- * providers of OpenCode, each session refreshes its own copy. With other agents, the sessions of a tenant refresh the tenant's copy.
+ * <p>A sign-in serves one person. Only the agent's program refreshes its tokens, in the session's copy. The gateway passes them on to the stored
+ * sign-in and to the other sessions of that person. If the tokens expire within five minutes, sessions wait with their start or prompt
+ * until one of them has refreshed, for up to 20 seconds each.
  * @param id ID of the sign-in.
  * @param agentType Agent type: the name of an entry in the agent catalogue.
  * @param status Progress of the sign-in: {@code starting} until the agent has a link, {@code waiting} until a person has used it. The other states are final. Values: {@code starting}, {@code waiting}, {@code complete}, {@code failed}, {@code cancelled}.

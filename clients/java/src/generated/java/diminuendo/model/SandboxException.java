@@ -5,7 +5,7 @@ package diminuendo.model;
 /**
  * A reason why sessions with a sandbox are not fully isolated.
  * @param kind Kind of an exception: {@code network} for the machine's network, {@code agent_folder} for a folder that the agent's entry names in place of a home
- * folder, {@code shared_sign_in} for a sign-in that is stored for all tenants, {@code exempt_agent} for another agent that runs without a sandbox,
+ * folder, {@code exempt_agent} for another agent that runs without a sandbox,
  * {@code unknown_gateway} for a gateway of the cluster that has not reported its state. Later versions may add others. See {@link SandboxExceptionKind}.
  * @param cause Description of the exception and its reason.
  * @param remedy Steps by which the operator ends the exception.
@@ -25,7 +25,7 @@ public record SandboxException(
 
     /**
      * Kind of an exception: {@code network} for the machine's network, {@code agent_folder} for a folder that the agent's entry names in place of a home
-     * folder, {@code shared_sign_in} for a sign-in that is stored for all tenants, {@code exempt_agent} for another agent that runs without a sandbox,
+     * folder, {@code exempt_agent} for another agent that runs without a sandbox,
      * {@code unknown_gateway} for a gateway of the cluster that has not reported its state. Later versions may add others. See {@link SandboxExceptionKind}.
      */
     public Builder kind(String value) { this.kind = value; return this; }
