@@ -48,18 +48,29 @@ async function keepsSignIn(agent: keyof typeof SETUPS): Promise<void> {
   const AGENTS_FILE = join(HOME, "agents.json");
   await writeFile(AGENTS_FILE, JSON.stringify({ [agent]: { runtime: "acp", ...installedCommand(agent), env: env(provider) } }));
   const network = { SANDBOX_HOSTS: "host", HTTPS_PROXY: provider.url, NO_PROXY: "127.0.0.1", NODE_EXTRA_CA_CERTS: provider.authority };
-  const gateway = await GatewayProcess.start({ dataDir, env: { HOME, AGENTS_FILE, SANDBOX: "required", MAX_RUNNING_AGENTS: "9", ...network } });
+  const gateway = await GatewayProcess.start({
+    dataDir,
+    env: { HOME, AGENTS_FILE, SANDBOX: "required", MAX_RUNNING_AGENTS: "9", ...network },
+  });
   let client = await TestClient.connect(gateway.url);
   const sessions = await Promise.all([1, 2, 3].map(() => client.createSession(agent)));
   /** Sends a prompt to all sessions at once. */
-  const expectTurns = async (refreshes: number) => {
+  const expectTurns = async (refreshes: number, prompt = () => "Hello") => {
     for (const id of sessions) await client.join(id);
-    const ends = await Promise.all(sessions.map((id) => client.runTurn(id, "Hello")));
-    console.log(agent, Date.now(), provider.refreshes, provider.reuses, JSON.stringify(ends.map((end) => end.type === "turn_error" ? end : end.type)));
-    expect.soft(ends).toMatchObject(sessions.map(() => ({ type: "turn_complete", finalText: "Done." })));
+    const ends = await Promise.all(sessions.map((id) => client.runTurn(id, prompt())));
+    console.log(
+      agent,
+      Date.now(),
+      provider.refreshes,
+      provider.reuses,
+      JSON.stringify(ends.map((end) => (end.type === "turn_error" ? end : end.type === "turn_complete" && end.finalText))),
+    );
+    expect.soft(ends).toMatchObject(sessions.map(() => ({ type: "turn_complete", finalText: expect.stringContaining("Done.") })));
     expect.soft(provider.refreshes).toBe(refreshes);
     expect.soft(await readFile(stored, "utf8")).toContain(provider.tokens.refresh);
   };
+
+  const untilDue = () => Math.max(0, provider.tokens.expiresAt - MARGIN * 1000 - Date.now() + 1000);
 
   provider.lifetime = MARGIN + 30;
   await expectTurns(1);
@@ -67,15 +78,19 @@ async function keepsSignIn(agent: keyof typeof SETUPS): Promise<void> {
   await gateway.end("SIGKILL");
   await gateway.restart();
   client = await TestClient.connect(gateway.url);
-  provider.lifetime = 3600;
-  await delay(provider.tokens.expiresAt - MARGIN * 1000 - Date.now() + 1000);
+  await delay(untilDue());
   await expectTurns(2);
   expect.soft(provider.reuses).toBe(0);
 
-  // Nothing announces this, so all agents try to refresh.
+  // The tokens become due in the middle of all turns, so all agents try to refresh them.
+  provider.lifetime = 3600;
+  await expectTurns(3, () => {
+    let steps = 0;
+    return model.scriptByRequest(() => (steps++ === 0 ? { run: "pwd", afterMs: untilDue() } : undefined));
+  });
   provider.revokeAccess();
-  await expectTurns(3);
-  await expectTurns(3);
+  await expectTurns(4);
+  await expectTurns(4);
 }
 
 testIsolated(["bwrap"], "Claude Code refreshes one sign-in for several sessions", () => keepsSignIn("claude"), { showsOutput: true });

@@ -31,7 +31,8 @@ alias AgentSignInPath = {
  *
  * A sign-in serves one person. Only the agent's program refreshes its tokens, in the session's copy. The gateway passes them on to the stored
  * sign-in and to the other sessions of that person. If the tokens expire within five minutes, sessions wait with their start or prompt
- * until one of them has refreshed, for up to 20 seconds each.
+ * until one of them has refreshed, for up to 20 seconds each. If a provider rejects tokens that another session has replaced, the gateway
+ * sends the prompt again within the same turn.
  */
 model AgentSignIn {
   /** ID of the sign-in. */

@@ -65,7 +65,8 @@ export class RotatingProvider {
   }
 
   async #serve(request: IncomingMessage, response: ServerResponse, modelUrl: string): Promise<void> {
-    const send = (status: number, body: object) => void response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(body));
+    const send = (status: number, body: object) =>
+      void response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(body));
     const body = await text(request);
     console.log("REQ", Date.now() % 1e6, request.method, request.url, this.#valid.has(request.headers.authorization?.slice(7) ?? ""));
     if (request.url?.endsWith("/oauth/token")) {
@@ -78,7 +79,13 @@ export class RotatingProvider {
       if (!isCurrent && request.url.startsWith("/v1/")) return send(400, { error: "invalid_grant" });
       if (!isCurrent) return send(401, { error: { code: "refresh_token_reused" } });
       this.#valid.add(access);
-      return send(200, { access_token: access, refresh_token: refresh, id_token: jwt(), expires_in: this.lifetime, scope: "user:inference" });
+      return send(200, {
+        access_token: access,
+        refresh_token: refresh,
+        id_token: jwt(),
+        expires_in: this.lifetime,
+        scope: "user:inference",
+      });
     }
     if (request.method !== "POST" || !/^\/v1\/(messages|responses)/.test(request.url ?? "")) return send(404, {});
     if (!this.#valid.has(request.headers.authorization?.replace("Bearer ", "") ?? "")) {

@@ -119,7 +119,11 @@ export class AcpRuntime implements AgentRuntime {
     return withFreshSignIn(context.sandbox, () => this.#launch(context, failures, use));
   }
 
-  async #launch(context: AgentContext, failures: readonly McpFailure[], use: (instance: AcpInstance) => Promise<void>): Promise<AcpInstance> {
+  async #launch(
+    context: AgentContext,
+    failures: readonly McpFailure[],
+    use: (instance: AcpInstance) => Promise<void>,
+  ): Promise<AcpInstance> {
     // The start may have been abandoned while it waited for a refresh.
     context.signal.throwIfAborted();
     const credentials = [...(this.#entry.credentials ?? []), ...modelKeyNames(this.#entry)];

@@ -69,6 +69,11 @@ export class AgentPrompts {
     return checked.kind === "complete" ? (this.#notifiedFailure ?? checked) : checked;
   }
 
+  /** Whether a prompt has failed only because another session has used the refresh token first. The agent now has the new tokens. */
+  async hasLostRefresh(outcome: TurnOutcome): Promise<boolean> {
+    return outcome.kind === "failed" && outcome.pause?.reason === "signIn" && this.#options.authentication.hasNewerSignIn();
+  }
+
   /** Forgets the failure that the agent has reported in a turn. It may report the failure of its own next turn before that turn begins. */
   turnEnded(): void {
     this.#options.failure.reset();

@@ -105,6 +105,11 @@ export class TurnRunner {
         if (turn.isGuided) turn.end("The tool call was cancelled because a user steered the turn.");
         await this.#steering.delivered;
         this.#settleGuidance(turn, outcome);
+        if (await this.#prompts.hasLostRefresh(outcome)) {
+          turn.end("The tool call was cancelled because the agent's sign-in was renewed.");
+          blocks = turn.mapper.work.reminderAfterRefresh(request);
+          continue;
+        }
       }
       // To answer guidance, an agent may stop waiting for its command and end the prompt. The turn lasts until that command has ended.
       const isWorking = outcome.kind === "complete" && this.#steering.wasAccepted(turn) && turn.mapper.hasOpenToolCalls;

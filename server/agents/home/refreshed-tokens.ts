@@ -48,8 +48,13 @@ export function secretsOfSignIn(text: string): string[] {
   return /^[^\s{]+$/.test(text.trim()) ? [text.trim()] : textsIn(parsedRecord(text), SECRET_FIELD);
 }
 
-/** Whether an agent would refresh the tokens of a file now. Deeper fields, such as the tokens of MCP servers, do not count. Pure. */
+/** Whether an agent would refresh the tokens of a file now. Pure. */
 export function expiresSoon(text: string, now: number): boolean {
+  return (expiryOf(text) ?? Number.POSITIVE_INFINITY) - REFRESH_MARGIN_MS <= now;
+}
+
+/** Returns the latest expiry in a file, in Unix milliseconds. Deeper fields, such as the tokens of MCP servers, do not count. Pure. */
+export function expiryOf(text: string): number | undefined {
   const file = parsedRecord(text) ?? {};
   const expiries = [file, ...Object.values(file).filter(isRecord)].flatMap(Object.entries).flatMap(([name, value]) => {
     if (/^expir(?:es|y)(?:_?at|_?date)?$/i.test(name) && typeof value === "number") return value < 1e11 ? value * 1000 : value;
@@ -57,7 +62,7 @@ export function expiresSoon(text: string, now: number): boolean {
     const seconds = parsedRecord(claims)?.["exp"];
     return typeof seconds === "number" ? seconds * 1000 : [];
   });
-  return expiries.length > 0 && Math.max(...expiries) - REFRESH_MARGIN_MS <= now;
+  return expiries.length === 0 ? undefined : Math.max(...expiries);
 }
 
 /** Returns the texts of the fields with matching names, at any depth. */

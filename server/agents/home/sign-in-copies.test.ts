@@ -12,7 +12,12 @@ const expiring = (expiresAt: number) => JSON.stringify({ accessToken: `token ${e
 
 async function opened(folder: string, home: string, isOwn = true) {
   const [errors, secrets]: [unknown[], string[]] = [[], []];
-  const copies = new SignInCopies(home, [{ path, source: { folder, path }, isOwn }], (error) => errors.push(error), (found) => secrets.push(...found));
+  const copies = new SignInCopies(
+    home,
+    [{ path, source: { folder, path }, isOwn }],
+    (error) => errors.push(error),
+    (found) => secrets.push(...found),
+  );
   onTestFinished(() => copies.close());
   await copies.open();
   return { copies, errors, secrets };
@@ -21,11 +26,13 @@ async function opened(folder: string, home: string, isOwn = true) {
 test("a refreshed token of an own sign-in reaches the original and other sessions, and no key or token stays in a home", async () => {
   const folder = await folderWith({ [path]: signIn("old") });
   const [one, other] = await Promise.all([folderWith({ ".codex/auth.json": "replaced key" }), folderWith()]);
-  const [{ copies }, { secrets }] = await Promise.all([opened(folder, one), opened(folder, other)]);
+  const [{ copies }, { copies: others, secrets }] = await Promise.all([opened(folder, one), opened(folder, other)]);
   expect(await readdir(join(one, ".codex"))).toEqual([]);
   await writeHomeFile(one, path, signIn("new"));
   await expect.poll(() => readHomeFile(other, path)).toBe(signIn("new"));
   expect(secrets).toEqual(["old", "new"]);
+  expect([await copies.hasNewerSignIn(), await others.hasNewerSignIn()]).toEqual([false, true]);
+  expect(await others.withFreshSignIn(() => others.hasNewerSignIn())).toBe(false);
   await writeHomeFile(other, path, signIn(""));
   await expect.poll(() => readHomeFile(other, path)).toBe(signIn("new"));
   await copies.close();

@@ -8,11 +8,13 @@ import type { Sandbox } from "../process/sandbox.ts";
 import type { AgentContext } from "../runtime/agent-runtime.ts";
 import { readHomeFile, removeFromHome, writeHomeFile } from "./home-files.ts";
 import { RefreshLock } from "./refresh-lock.ts";
-import { expiresSoon, hasLostTokens, hasTokens, secretsOfSignIn, withRefreshedTokens } from "./refreshed-tokens.ts";
+import { expiresSoon, expiryOf, hasLostTokens, hasTokens, secretsOfSignIn, withRefreshedTokens } from "./refreshed-tokens.ts";
 
 /** Interval in which the files are compared, in ms. The shared folder of a cluster reports no changes of other machines. */
 const POLL_MS = 1_000;
 const LOCK_POLL_MS = 100;
+/** Time in which the session that has used a refresh token first is expected to store the new one, in ms. */
+const ARRIVAL_MS = 3_000;
 
 /** The copies that were opened last, by home. An agent whose start was abandoned can exit after the next one has started. */
 const latest = new Map<string, SignInCopies>();
@@ -38,6 +40,7 @@ export class SignInCopies {
   #queue: Promise<void> = Promise.resolve();
   #isOpen = false;
   #hasLock = false;
+  #hasNewer = false;
 
   /** @param onSecrets receives the tokens of each version of a file */
   constructor(home: string, files: readonly SignInFile[], onError: (error: unknown) => void, onSecrets = (_: readonly string[]) => {}) {
@@ -85,16 +88,23 @@ export class SignInCopies {
   /** See `Sandbox.withFreshSignIn`. */
   async withFreshSignIn<T>(work: () => Promise<T>): Promise<T> {
     const lock = await this.#awaitRefresh().catch(this.#onError);
+    // The former holder may have refreshed since the last comparison.
+    if (lock) await this.#changed();
+    this.#hasNewer = false;
     if (!lock) return work();
-    try {
-      // The former holder may have refreshed since the last comparison.
-      await this.#changed();
-      return await work();
-    } finally {
+    return work().finally(async () => {
       await this.#changed();
       await lock.release().catch(this.#onError);
       this.#hasLock = false;
-    }
+    });
+  }
+
+  /** See `Sandbox.hasNewerSignIn`. */
+  async hasNewerSignIn(): Promise<boolean> {
+    const canArrive = this.#files.some(({ path }) => expiryOf(this.#known.get(path) ?? "") !== undefined);
+    for (let left = canArrive ? ARRIVAL_MS : 0; left > 0 && !this.#hasNewer; left -= LOCK_POLL_MS) await delay(LOCK_POLL_MS);
+    await this.#changed();
+    return this.#hasNewer;
   }
 
   /** Waits while another session refreshes tokens that expire soon. Returns the lock if this session is to refresh them. */
@@ -160,6 +170,7 @@ export class SignInCopies {
     if (current !== original) await writeHomeFile(source.folder, source.path, current);
     if (original !== known || hasLostTokens(copy, current)) await writeHomeFile(this.#home, path, current);
     this.#known.set(path, current);
+    if (known !== undefined && original !== known) this.#hasNewer = true;
     if (current === known || !isOwn) return;
     await writeHomeFile(this.#home, originOf(path), digestOf(current));
     for (const place of this.#placesOf(file)) this.#watch(place);
@@ -190,6 +201,7 @@ export function withSignIns(
       if (!wasClosed) void copies.open();
       return copies.withFreshSignIn(work);
     },
+    hasNewerSignIn: () => copies.hasNewerSignIn(),
     adaptServer: (server) => sandbox.adaptServer?.(server) ?? server,
     processes: (variable) => sandbox.processes(variable),
     signal: (ids, signal) => sandbox.signal(ids, signal),

@@ -25,6 +25,8 @@ export interface Sandbox {
    * does so, until its agent has refreshed them. Omitted if the home has no copies of sign-ins.
    */
   withFreshSignIn?<T>(work: () => Promise<T>): Promise<T>;
+  /** Whether tokens of another session have arrived since the last request began. Waits briefly for them. Omitted likewise. */
+  hasNewerSignIn?(): Promise<boolean>;
   /** Returns an MCP server as a running agent receives it, to start it by itself. Omitted if that changes nothing. */
   adaptServer?(server: McpServer): McpServer;
   /**

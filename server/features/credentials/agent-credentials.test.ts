@@ -30,7 +30,9 @@ function provide(catalogue: object, { own = null as object | null, starting = {}
   };
   const personal = { use: async (_tenantId: string, { name }: { name: string }) => `own-${name}` };
   const signIns = { folderOfGateway: async () => signIn?.folder };
-  const source = agentCredentials(stub({ credentials: { find }, personal, signIns, claim: async () => own, catalogue, developerTenant: "acme" }));
+  const source = agentCredentials(
+    stub({ credentials: { find }, personal, signIns, claim: async () => own, catalogue, developerTenant: "acme" }),
+  );
   return source(stub({ tenantId: "acme", session: { agentType: "agent" }, ...starting }), stub({}));
 }
 

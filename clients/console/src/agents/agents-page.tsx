@@ -149,7 +149,10 @@ function AgentRow({ agent, maySignIn, signIn, onSignInChange, onDelete }: AgentR
         </Button>
       )}
       {signIn?.isUnused && (
-        <Button aria-label={`Make it mine: ${title}`} onClick={() => attempt(rest.signedInAgents.claim({ agentType }).finally(closeSignIn))}>
+        <Button
+          aria-label={`Make it mine: ${title}`}
+          onClick={() => attempt(rest.signedInAgents.claim({ agentType }).finally(closeSignIn))}
+        >
           Make it mine
         </Button>
       )}

@@ -106,6 +106,11 @@ export class Authentication {
     }
   }
 
+  /** See `Sandbox.hasNewerSignIn`. */
+  async hasNewerSignIn(): Promise<boolean> {
+    return (await this.#options.sandbox?.hasNewerSignIn?.()) === true;
+  }
+
   /** Runs a prompt. Otherwise like `run`. */
   async runPrompt<T>(run: () => Promise<T>): Promise<T> {
     try {

@@ -7,6 +7,8 @@ const MAX_OUTPUT_UNITS = 2000;
 
 const INTRODUCTION =
   "You were working on the request above when a user interrupted you with the guidance below. Continue the work, and do not repeat these tool calls, which have ended:";
+const AFTER_REFRESH =
+  "Your sign-in was renewed while you were working on the request above. Continue the work, and do not repeat these tool calls, which have ended:";
 const BEFORE_STOPPED = "A user sent you the following request earlier, and then stopped you:\n\n";
 const AFTER_STOPPED =
   "That is the end of the stopped request. Continue it only if the new request below asks for that. These of its tool calls have ended:";
@@ -23,6 +25,11 @@ export class InterruptedWork {
   /** Returns the blocks that precede the guidance. @param request everything that users have sent in the turn so far */
   reminder(request: readonly ContentBlock[]): ContentBlock[] {
     return [...request, this.#callsAfter(INTRODUCTION)];
+  }
+
+  /** Returns the prompt that continues a request whose tokens were rejected. */
+  reminderAfterRefresh(request: readonly ContentBlock[]): ContentBlock[] {
+    return this.#calls.length === 0 ? [...request] : [...request, this.#callsAfter(AFTER_REFRESH)];
   }
 
   /** Returns the blocks that precede the next prompt after a stop. @param request everything that users have sent in the stopped turn */

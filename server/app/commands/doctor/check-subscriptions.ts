@@ -31,7 +31,8 @@ const unattendedQuery = (prefix: string, tenant: string) => `
 export async function checkSubscriptions(config: Config, env: Env): Promise<Finding[]> {
   // Another check reports an invalid file of agents.
   const agents: Record<string, AgentConfig> = config.devMode ? {} : await configuredAgents(config).catch(() => ({}));
-  const lacksKey = (entry: AgentConfig) => entry.runtime === "acp" && !entry.credentials?.length && !secretVariables(entry, env).some(Boolean);
+  const lacksKey = (entry: AgentConfig) =>
+    entry.runtime === "acp" && !entry.credentials?.length && !secretVariables(entry, env).some(Boolean);
   const keyless = Object.entries(agents).flatMap(([agentType, entry]) => (lacksKey(entry) ? agentType : []));
   if (keyless.length === 0) return [];
   const warning = { check: "subscriptions", status: "warning" } as const;
@@ -52,7 +53,8 @@ async function readUnattended({ dataDir, cluster }: Config): Promise<Unattended[
     return queryAllTenants<Unattended>(cluster, unattendedQuery("registry_", "tenant_id"));
   }
   const layout = new Layout(dataDir);
-  const read = (tenant: string) => withDatabase(layout.registry(tenant), (db) => db.prepare(unattendedQuery("", "@tenant")).all({ tenant }));
+  const read = (tenant: string) =>
+    withDatabase(layout.registry(tenant), (db) => db.prepare(unattendedQuery("", "@tenant")).all({ tenant }));
   return layout.tenantIds().flatMap(read) as Unattended[];
 }
 

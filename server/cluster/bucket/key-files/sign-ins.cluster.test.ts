@@ -71,6 +71,9 @@ test("doctor lists the automations of all tenants that need a key", async () => 
   expect((await gateway.request("POST", "/api/v1/automations", { token: ADA, body })).status).toBe(201);
   const agentsFile = join(gateway.dataDir, "agents.json");
   await ON_DISK.write(agentsFile, JSON.stringify({ agent }));
-  const [finding] = await checkSubscriptions({ ...readConfig({ DATABASE_URL: cluster.databaseUrl, FILES_DIR: cluster.filesDir }), devMode: false, agentsFile }, {});
+  const [finding] = await checkSubscriptions(
+    { ...readConfig({ DATABASE_URL: cluster.databaseUrl, FILES_DIR: cluster.filesDir }), devMode: false, agentsFile },
+    {},
+  );
   expect(finding?.message).toContain('automation "Nightly" of acme: agent');
 });

@@ -4,17 +4,25 @@ import { expect, test } from "vitest";
 import type { AcpAgent, AgentSignIn } from "../../../../generated/gateway/types.ts";
 import { signInAgentEntry } from "../../../agents/acp/testing/start-test-agent.ts";
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
+import { checkSubscriptions } from "../../../app/commands/doctor/check-subscriptions.ts";
+import { readConfig } from "../../../core/config/environment.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { ON_DISK } from "../../../core/util/small-files.ts";
+import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
+import { MockSlack } from "../../integrations/slack/testing/mock-slack.ts";
+import { answered, connectSlack } from "../../integrations/slack/testing/slack-gateway.ts";
+import { joinRoom, trigger } from "../../rooms/testing/rooms-gateway.ts";
 
 const [ADA, BOB, EVE] = ["acme~ada", "acme~bob", "other~eve"];
+const NEEDS_KEY = "automations, rooms, integrations, API keys and shared sessions need a key";
 
 /** Defines the tests of stored sign-ins, for gateways with a value of `SANDBOX`. */
 export function testStoredSignIns(sandbox: "off" | "required"): void {
   async function open(fields: Partial<AcpAgent> = {}, withTokens = true) {
     const catalogue = new AgentCatalogue({ agent: { ...signInAgentEntry(), outlivesGateway: false, ...fields } });
-    const gateway = await startTestGateway({ catalogue, withTokens, env: { SANDBOX: sandbox }, config: { operators: ["ada", "dev-user-001"] } });
+    const config = { operators: ["ada", "dev-user-001"], integrationNetworks: ["127.0.0.1"] };
+    const gateway = await startTestGateway({ catalogue, withTokens, env: { SANDBOX: sandbox }, config });
     const call = (token: string, method: string, path: string, body?: object) =>
       gateway.request(method, `/api/v1/${path}`, { token, body });
     for (const token of [ADA, BOB]) await call(token, "GET", "me");
@@ -48,18 +56,41 @@ export function testStoredSignIns(sandbox: "off" | "required"): void {
   }
 
   test("on a team's server, a sign-in serves only the sessions of its owner, also that of an operator", async () => {
-    const { call, signIn, session, automation } = await open();
+    const { call, signIn, session } = await open();
     await signIn(BOB, "me/agent-sign-ins", "right-bob");
     await signIn(ADA, "agent-sign-ins", "right-ada");
     const [ofAda, ofBob] = [await session(ADA), await session(BOB)];
     expect(await ofAda()).toContain("right-ada");
     expect(await ofBob()).toContain('{"code":"right-bob","access_token":"[redacted]"}');
     for (const token of [EVE, "other~ada"]) expect(await (await session(token))()).toContain("not signed in");
-    expect(await automation(ADA)).toContain("automations, rooms, integrations, API keys and shared sessions need a key");
     await call(BOB, "DELETE", "me/signed-in-agents/agent");
     expect(await ofBob()).toContain("sign-in is missing");
     await call(ADA, "DELETE", "signed-in-agents/agent");
     expect(await ofAda()).toContain("sign-in is missing");
+  });
+
+  test("there, automations, rooms and integrations need a key, even in the name of a signed-in operator, and doctor lists them", async () => {
+    const { gateway, call, signIn, automation } = await open();
+    await signIn(ADA, "agent-sign-ins", "right-ada");
+    expect(await automation(ADA)).toContain(NEEDS_KEY);
+    await call(ADA, "POST", "rooms", { id: "help", name: "Help", agents: [{ agentType: "agent", events: ["ask"], answerEvent: "ask" }] });
+    const client = await gateway.connect(ADA);
+    await joinRoom(client, "help");
+    await trigger(client, "help", "ask", "go");
+    await expect.poll(async () => (await call(ADA, "GET", "rooms/help/participants")).text()).toContain(NEEDS_KEY);
+    const slack = await MockSlack.start();
+    slack.addPerson("UADA", "ada@example.com");
+    await connectSlack(gateway, slack, { agentType: "agent" });
+    await answered(slack, await slack.say("UADA", "C1", "<@UBOT> go"), NEEDS_KEY);
+
+    if (gateway.cluster !== null) return;
+    const agentsFile = join(await temporaryFolder(), "agents.json");
+    await ON_DISK.write(agentsFile, JSON.stringify({ agent: { ...signInAgentEntry(), passEnv: ["OPENAI_API_KEY"] } }));
+    const config = { ...readConfig({ DATA_DIR: gateway.dataDir }), devMode: false, agentsFile };
+    const [finding] = await checkSubscriptions(config, {});
+    const names = ['automation "Nightly"', 'integration "slack"', 'room "help"'];
+    expect(finding?.message.split("\n    ").slice(1)).toEqual(names.map((name) => `${name} of acme: agent`));
+    expect(await checkSubscriptions(config, { OPENAI_API_KEY: "key" })).toEqual([]);
   });
 
   test("there, a sign-in that was stored for all tenants serves nobody, until its operator claims it", async () => {

@@ -3638,7 +3638,8 @@ class AgentSignIn(TypedDict):
 
     A sign-in serves one person. Only the agent's program refreshes its tokens, in the session's copy. The gateway passes them on to the stored
     sign-in and to the other sessions of that person. If the tokens expire within five minutes, sessions wait with their start or prompt
-    until one of them has refreshed, for up to 20 seconds each.
+    until one of them has refreshed, for up to 20 seconds each. If a provider rejects tokens that another session has replaced, the gateway
+    sends the prompt again within the same turn.
     """
 
     id: Uuid

@@ -15,7 +15,8 @@ import java.util.List;
  * fails if the agent keeps it elsewhere. Signing out applies from the next turn.
  * <p>A sign-in serves one person. Only the agent's program refreshes its tokens, in the session's copy. The gateway passes them on to the stored
  * sign-in and to the other sessions of that person. If the tokens expire within five minutes, sessions wait with their start or prompt
- * until one of them has refreshed, for up to 20 seconds each.
+ * until one of them has refreshed, for up to 20 seconds each. If a provider rejects tokens that another session has replaced, the gateway
+ * sends the prompt again within the same turn.
  * @param id ID of the sign-in.
  * @param agentType Agent type: the name of an entry in the agent catalogue.
  * @param status Progress of the sign-in: {@code starting} until the agent has a link, {@code waiting} until a person has used it. The other states are final. Values: {@code starting}, {@code waiting}, {@code complete}, {@code failed}, {@code cancelled}.
