@@ -217,6 +217,7 @@ operator:
     - Tenants.read: { as: operator }
     - Flags.write: { as: operator, flags: [{ name: everybody, percentage: 100 }] }
     - Flags.read: { as: operator }
+    - Me.read: { as: operator }
     - AgentSignIns.start: { as: operator, agentType: scripted }
     - AgentSignIns.read: { as: operator, until: { needsCode: true } }
     - AgentSignIns.sendCode: { as: operator, code: "1234" }

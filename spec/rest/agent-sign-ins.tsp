@@ -84,7 +84,7 @@ model AgentSignInCode {
 
 /**
  * Sign-ins of an operator. In development mode, they serve all sessions of the developer's tenant that have no key or personal sign-in. On a
- * team's server, they become the caller's personal sign-ins.
+ * team's server, they become the caller's personal sign-ins, and fail with `FORBIDDEN` unless the caller is a member of their tenant.
  */
 @route("/api/v1/agent-sign-ins")
 @tag("Agents")

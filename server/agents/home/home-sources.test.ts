@@ -8,7 +8,7 @@ import { folderWith } from "./testing/folder-with.ts";
 function sourcesIn(gatewayHome: string, signInFolder?: string, env = {}) {
   const entry = { runtime: "acp", command: "codex-acp", authMethod: "api-key" } as const;
   const situation = { home: "/private", named: {}, shared: {}, inherits: true, isSandboxed: true, sharesSignIn: true };
-  return findHomeSources({ ...situation, entry, gatewayHome, signInFolder, own: ownFolders(entry, env) });
+  return findHomeSources({ ...situation, isDeveloper: true, entry, gatewayHome, signInFolder, own: ownFolders(entry, env) });
 }
 
 test.each([

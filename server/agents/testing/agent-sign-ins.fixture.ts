@@ -9,6 +9,7 @@ type Resource = "AgentSignIns" | "PersonalSignIns";
 const AGENT = { agentType: "scripted" };
 
 const waiting = (resource: Resource) => async (tenant: Parameters<Prepare>[0]) => {
+  await tenant.call("Me.read");
   const path = { signInId: (await tenant.call(`${resource}.start`, { body: AGENT })).id };
   await expect.poll(async () => (await tenant.call(`${resource}.read`, { path })).needsCode).toBe(true);
   return { path };
@@ -24,7 +25,9 @@ const signedIn =
   };
 
 /** Stores a sign-in for all tenants, as version 0.4.0 did. */
-const unused: Prepare = async ({ gateway: { cluster, dataDir } }) => {
+const unused: Prepare = async (tenant) => {
+  const { cluster, dataDir } = tenant.gateway;
+  await tenant.call("Me.read");
   const [agentType, { signIns }] = [uniqueName(), cluster?.storage.layout ?? new Layout(dataDir)];
   await (cluster?.storage.files.keys ?? ON_DISK).addFolder(join(signIns, `${agentType}@1`), new Map([["token", "word"]]));
   return { path: { agentType } };
@@ -33,7 +36,7 @@ const unused: Prepare = async ({ gateway: { cluster, dataDir } }) => {
 export default {
   hasGlobalIds: true,
   requests: {
-    "AgentSignIns.start": () => ({ body: AGENT }),
+    "AgentSignIns.start": (tenant) => tenant.call("Me.read").then(() => ({ body: AGENT })),
     AgentSignIns: waiting("AgentSignIns"),
     "SignedInAgents.claim": unused,
     SignedInAgents: signedIn("AgentSignIns"),

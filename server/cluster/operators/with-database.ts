@@ -3,8 +3,10 @@ import type { ClusterConfig } from "../../core/config/cluster.ts";
 import { showAllScopes } from "../database/all-scopes.ts";
 import { Database, type Query } from "../database/database.ts";
 import { explainFailure } from "../database/explain-failure.ts";
+import { PLATFORM_SCOPE, SCOPE_SETTING } from "../database/tables/scopes.ts";
 
 const UNDEFINED_TABLE = "42P01";
+const TENANTS = `SELECT tenant_id AS id FROM registries WHERE NOT is_purged AND tenant_id <> '${PLATFORM_SCOPE}'`;
 
 type Target = Pick<ClusterConfig, "databaseUrl">;
 
@@ -30,9 +32,17 @@ export function withDatabase<T>(target: Target, run: (query: Query) => Promise<T
   return withConnection(target, (database, explain) => run((sql, params) => database.once<never>(sql, params).catch(explain)));
 }
 
-/** Runs a query on the rows of all tenants. Otherwise like `withDatabase`. */
-export function queryAllTenants<Row extends object>(target: Target, sql: string): Promise<Row[]> {
-  const read = (query: Query) => showAllScopes(query).then(() => query<never>(sql));
+/** Returns the rows of a query in the registry of each tenant. Otherwise like `withDatabase`. */
+export function queryEachTenant<Row>(target: Target, sql: string): Promise<Map<string, Row[]>> {
+  const read = async (query: Query) => {
+    await showAllScopes(query);
+    const rows = new Map<string, Row[]>();
+    for (const { id } of await query<{ id: string }>(TENANTS)) {
+      await query("SELECT set_config($1, $2, true)", [SCOPE_SETTING, id]);
+      rows.set(id, await query<never>(sql));
+    }
+    return rows;
+  };
   return withConnection(target, (database, explain) => database.transaction(read).catch(explain));
 }
 

@@ -68,3 +68,10 @@ test("a value is not passed on in pieces, even if something else comes between t
   });
   fc.assert(run, { numRuns: 2000 });
 });
+
+test("a stream that has begun also removes a secret that is added later", () => {
+  const secrets = new SecretValues([]);
+  const stream = secrets.stream();
+  secrets.add(["refreshed-token"]);
+  expect(stream.end("has refreshed-token")).toBe("has [redacted]");
+});

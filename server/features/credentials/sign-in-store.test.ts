@@ -44,10 +44,13 @@ test("only the operator who has made an unused sign-in claims it, and replaces n
   const { store } = await open();
   const journal = [{ actor: "operator:bob" }];
   const [storage, platform] = [{ transact: vi.fn() }, { transact: vi.fn(), query: async () => journal }];
-  const members = { current: async () => BOB };
+  const members = { current: async (_: string, userId: string) => (userId === "eve" ? null : BOB) };
   const signIns = new StoredSignIns(stub({ store, storage, platform, members, gateways: ALONE, onChange: vi.fn(), now: Date.now }));
   const claim = (owner: typeof BOB) => signIns.claim({ owner, agentType: "a", actor: BY_GATEWAY });
   await expect(claim(BOB)).rejects.toMatchObject({ code: "NOT_FOUND" });
+  const stranger = { owner: { ...BOB, userId: "eve" }, agentType: "a", actor: BY_GATEWAY };
+  await expect(signIns.claim(stranger)).rejects.toThrow("not a member");
+  await expect(signIns.recordStart(stranger)).rejects.toThrow("not a member");
   await store.write(null, "a", FILES);
   await expect(claim({ ...BOB, userId: "ada" })).rejects.toMatchObject({ code: "FORBIDDEN" });
   const claims = await Promise.allSettled([claim(BOB), claim({ ...BOB, tenantId: "other" })]);

@@ -62,10 +62,12 @@ export class StoredSignIns implements SignInKeeper {
     return this.#options.store.list(owner);
   }
 
+  /** @throws GatewayError FORBIDDEN */
   async recordStart({ owner, agentType, actor }: SignInChange): Promise<void> {
     const { storage, platform, now } = this.#options;
     const draft = { type: "agent.sign_in_started", subject: `agents/${agentType}`, data: {} } as const;
     if (owner === null) return void (await platform.transact([platformEvent(actor, draft, now())]));
+    await this.#requireMember(owner);
     const entry = eventEntry(actor, { type: "personal_sign_in.started", subject: `members/${owner.userId}`, data: { agentType } });
     await storage.transact({ kind: "registry", tenantId: owner.tenantId }, [entry]);
   }
@@ -96,6 +98,7 @@ export class StoredSignIns implements SignInKeeper {
     const { owner, agentType } = change;
     // Two copies would spend each other's refresh token.
     return gateways.queue("sign-ins").run(agentType, async () => {
+      await this.#requireMember(owner);
       const stored = await store.find(null, agentType);
       if (stored === null) throw new GatewayError("NOT_FOUND", "No unused sign-in of this agent is stored.");
       const [signer] = await platform.query<{ actor: string }>(LAST_SIGNER, [`agents/${agentType}`]);
@@ -116,6 +119,12 @@ export class StoredSignIns implements SignInKeeper {
       throw new GatewayError("NOT_FOUND", "No sign-in of this agent is stored.");
     }
     await this.#changed(change, "deleted");
+  }
+
+  /** An operator need not be a member of any tenant. */
+  async #requireMember({ tenantId, userId }: Person): Promise<void> {
+    if ((await this.#options.members.current(tenantId, userId)) !== null) return;
+    throw new GatewayError("FORBIDDEN", "A sign-in serves only your own sessions, but you are not a member of the tenant. Join it first.");
   }
 
   async #changed({ owner, agentType, actor }: SignInChange, how: "created" | "deleted"): Promise<void> {

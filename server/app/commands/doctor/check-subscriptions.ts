@@ -12,20 +12,21 @@ import { withDatabase } from "../backup/database-copies.ts";
 
 /** An automation, a room's agent or an integration. */
 interface Unattended {
-  readonly tenant: string;
   readonly kind: string;
   readonly name: string;
   /** Its settings as JSON. */
   readonly settings: string;
 }
 
-/** Returns the query for `Unattended`. A room has its ID only in the session of its agent. @param prefix of the tables */
-const unattendedQuery = (prefix: string, tenant: string) => `
-  SELECT ${tenant} AS tenant, 'automation' AS kind, name, definition AS settings FROM ${prefix}automations
-  UNION ALL SELECT ${tenant}, 'integration', name, settings FROM ${prefix}integrations
-  UNION ALL SELECT ${tenant}, 'room', '(no turn yet)', '{"agentType":"' || agent_type || '","room":' ||
-    coalesce((SELECT max(metadata) FROM ${prefix}sessions WHERE id = session_id), '{}') || '}' FROM ${prefix}room_agents
-  ORDER BY 1, 2, 3`;
+// @reads automations, integrations, room_agents, sessions: doctor also runs while no gateway does.
+
+/** Reads `Unattended` from a registry. A room has its ID only in the session of its agent. */
+const UNATTENDED = `
+  SELECT 'automation' AS kind, name, definition AS settings FROM automations
+  UNION ALL SELECT 'integration', name, settings FROM integrations
+  UNION ALL SELECT 'room', '(no turn yet)', '{"agentType":"' || agent_type || '","room":' ||
+    coalesce((SELECT metadata FROM sessions WHERE id = session_id), '{}') || '}' FROM room_agents
+  ORDER BY 1, 2`;
 
 /** Lists the automations, rooms and integrations of a team's server whose agent program has no key. No sign-in serves them. */
 export async function checkSubscriptions(config: Config, env: Env): Promise<Finding[]> {
@@ -38,7 +39,9 @@ export async function checkSubscriptions(config: Config, env: Env): Promise<Find
   const warning = { check: "subscriptions", status: "warning" } as const;
   try {
     const fallback = new AgentCatalogue(agents, null, true).defaultType();
-    const lines = (await readUnattended(config)).flatMap((one) => describe(one, keyless, fallback));
+    const lines = [...(await readUnattended(config))].flatMap(([tenant, all]) =>
+      all.flatMap((one) => describe(tenant, one, keyless, fallback)),
+    );
     if (lines.length === 0) return [];
     const message = `These need a key, because a subscription serves only its owner. The entry of their agent has none:${lines.join("")}`;
     return [{ ...warning, message, remedy: "Add credentials or passEnv to the entry, unless the agent has a key in its own settings." }];
@@ -47,19 +50,15 @@ export async function checkSubscriptions(config: Config, env: Env): Promise<Find
   }
 }
 
-async function readUnattended({ dataDir, cluster }: Config): Promise<Unattended[]> {
-  if (cluster !== null) {
-    const { queryAllTenants } = await import("../../../cluster/operators/with-database.ts");
-    return queryAllTenants<Unattended>(cluster, unattendedQuery("registry_", "tenant_id"));
-  }
+async function readUnattended({ dataDir, cluster }: Config): Promise<Map<string, Unattended[]>> {
+  if (cluster !== null) return (await import("../../../cluster/operators/with-database.ts")).queryEachTenant(cluster, UNATTENDED);
   const layout = new Layout(dataDir);
-  const read = (tenant: string) =>
-    withDatabase(layout.registry(tenant), (db) => db.prepare(unattendedQuery("", "@tenant")).all({ tenant }));
-  return layout.tenantIds().flatMap(read) as Unattended[];
+  const read = (tenantId: string) => withDatabase(layout.registry(tenantId), (registry) => registry.prepare(UNATTENDED).all());
+  return new Map(layout.tenantIds().map((tenantId) => [tenantId, read(tenantId) as Unattended[]]));
 }
 
 /** Returns a line if one of the agents is among `keyless`. The agent of a project is in the configuration store, which may be down. Pure. */
-function describe({ tenant, kind, name, settings }: Unattended, keyless: readonly string[], fallback: string): string[] {
+function describe(tenant: string, { kind, name, settings }: Unattended, keyless: readonly string[], fallback: string): string[] {
   const { agentType, projectId, steps, policy, room } = parsedRecord(settings) ?? {};
   const others = [...objectsIn(steps).map((step) => step["agentType"]), fieldsOf(fieldsOf(policy)["land"])["reviewer"]];
   const used = [agentType ?? (projectId === undefined ? fallback : undefined), ...others];

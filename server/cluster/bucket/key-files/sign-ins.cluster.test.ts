@@ -21,6 +21,7 @@ test("an agent is tested, signed in and out through a front, also for a worker t
   const front = await start("front", { args: ["--no-such-option"] });
   const call = async (method: string, path: string, body?: object) =>
     (await front.request(method, `/api/v1/${path}`, { token: ADA, body })).json().catch(() => null);
+  await call("GET", "me");
   const signIn = () => call("POST", "agent-sign-ins", { agentType: "agent", methodId: "printed" });
   expect(await signIn()).toMatchObject({ code: "AGENT_UNAVAILABLE" });
   expect(await call("POST", "agents/agent/check")).toMatchObject({ ready: false, message: expect.stringContaining("No worker") });
