@@ -70,6 +70,7 @@ test("changes of sign-ins are recorded and reach agents, and a removal deletes o
     stub({
       store,
       onChange,
+      gateways: ALONE,
       storage: { transact: ({ tenantId }: { tenantId: string }, statements: Statement[]) => record(tenantId, statements) },
       platform: { transact: (statements: Statement[]) => record("platform", statements) },
       members: { current: async (_tenantId: string, userId: string) => (userId === "bob" ? BOB : null) },

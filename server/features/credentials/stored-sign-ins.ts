@@ -37,9 +37,11 @@ export interface StoredSignInsOptions extends Pick<ModuleContext, "storage" | "p
 /** Changes the stored sign-ins, and records that in the journal of the tenant or the operators. */
 export class StoredSignIns implements SignInKeeper {
   readonly #options: StoredSignInsOptions;
+  readonly #claims: ReturnType<ModuleContext["gateways"]["queue"]>;
 
   constructor(options: StoredSignInsOptions) {
     this.#options = options;
+    this.#claims = options.gateways.queue("sign-ins");
   }
 
   /** Deletes the sign-ins of a removed member, and takes their keys from running agents. */
@@ -94,10 +96,10 @@ export class StoredSignIns implements SignInKeeper {
    * @throws GatewayError NOT_FOUND, FORBIDDEN, CONFLICT
    */
   claim(change: SignInChange & { readonly owner: Person }): Promise<void> {
-    const { store, platform, gateways } = this.#options;
+    const { store, platform } = this.#options;
     const { owner, agentType } = change;
     // Two copies would spend each other's refresh token.
-    return gateways.queue("sign-ins").run(agentType, async () => {
+    return this.#claims.run(agentType, async () => {
       await this.#requireMember(owner);
       const stored = await store.find(null, agentType);
       if (stored === null) throw new GatewayError("NOT_FOUND", "No unused sign-in of this agent is stored.");
