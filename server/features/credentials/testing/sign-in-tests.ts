@@ -64,9 +64,9 @@ export function testStoredSignIns(sandbox: "off" | "required"): void {
     expect(await ofBob()).toContain('{"code":"right-bob","access_token":"[redacted]"}');
     for (const token of [EVE, "other~ada"]) expect(await (await session(token))()).toContain("not signed in");
     await call(BOB, "DELETE", "me/signed-in-agents/agent");
-    expect(await ofBob()).toContain("sign-in is missing");
+    expect(await ofBob()).toContain("not signed in");
     await call(ADA, "DELETE", "signed-in-agents/agent");
-    expect(await ofAda()).toContain("sign-in is missing");
+    expect(await ofAda()).toContain("not signed in");
   });
 
   test("there, automations, rooms and integrations need a key, even in the name of a signed-in operator, and doctor lists them", async () => {

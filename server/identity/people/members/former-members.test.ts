@@ -4,6 +4,7 @@ import { customGrant } from "../../../core/request/role-grant.ts";
 import { outcomeOf, stub } from "../../../core/request/testing/access-checks.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import type { Storage } from "../../../core/storage/storage.ts";
+import { ALONE } from "../../../core/util/gateways.ts";
 import { SignInStore } from "../../../features/credentials/sign-in-store.ts";
 import { StoredSignIns } from "../../../features/credentials/stored-sign-ins.ts";
 import { IntegrationStore } from "../../../features/integrations/integration-store.ts";
@@ -163,7 +164,9 @@ test.each<[string, (storage: Storage) => { create(): Promise<unknown>; list(): P
     "a sign-in of an agent",
     (storage) => {
       const store = new SignInStore(storage.layout, Date.now);
-      const signIns = new StoredSignIns(stub({ store, storage, members: { current: async () => ({}) }, onChange: vi.fn() }));
+      const signIns = new StoredSignIns(
+        stub({ gateways: ALONE, store, storage, members: { current: async () => ({}) }, onChange: vi.fn() }),
+      );
       const owner = { tenantId: "acme", userId: "bob" };
       const create = () => signIns.keep({ owner, agentType: "a", actor: BY_GATEWAY }, new Map([["token", Buffer.from("word")]]));
       return { create, list: () => store.list(owner) };
