@@ -58,16 +58,11 @@ async function keepsSignIn(agent: keyof typeof SETUPS): Promise<void> {
   const expectTurns = async (refreshes: number, prompt = () => "Hello") => {
     for (const id of sessions) await client.join(id);
     const ends = await Promise.all(sessions.map((id) => client.runTurn(id, prompt())));
-    console.log(
-      agent,
-      Date.now(),
-      provider.refreshes,
-      provider.reuses,
-      JSON.stringify(ends.map((end) => (end.type === "turn_error" ? end : end.type === "turn_complete" && end.finalText))),
+    expect(ends, JSON.stringify(ends)).toMatchObject(
+      sessions.map(() => ({ type: "turn_complete", finalText: expect.stringContaining("Done.") })),
     );
-    expect.soft(ends).toMatchObject(sessions.map(() => ({ type: "turn_complete", finalText: expect.stringContaining("Done.") })));
-    expect.soft(provider.refreshes).toBe(refreshes);
-    expect.soft(await readFile(stored, "utf8")).toContain(provider.tokens.refresh);
+    expect(provider.refreshes).toBe(refreshes);
+    expect(await readFile(stored, "utf8")).toContain(provider.tokens.refresh);
   };
 
   const untilDue = () => Math.max(0, provider.tokens.expiresAt - MARGIN * 1000 - Date.now() + 1000);
@@ -80,7 +75,7 @@ async function keepsSignIn(agent: keyof typeof SETUPS): Promise<void> {
   client = await TestClient.connect(gateway.url);
   await delay(untilDue());
   await expectTurns(2);
-  expect.soft(provider.reuses).toBe(0);
+  expect(provider.reuses).toBe(0);
 
   // The tokens become due in the middle of all turns, so all agents try to refresh them.
   provider.lifetime = 3600;
@@ -88,10 +83,11 @@ async function keepsSignIn(agent: keyof typeof SETUPS): Promise<void> {
     let steps = 0;
     return model.scriptByRequest(() => (steps++ === 0 ? { run: "pwd", afterMs: untilDue() } : undefined));
   });
+  // Nothing announces a revocation. The sign-in still works afterwards.
   provider.revokeAccess();
   await expectTurns(4);
   await expectTurns(4);
 }
 
-testIsolated(["bwrap"], "Claude Code refreshes one sign-in for several sessions", () => keepsSignIn("claude"), { showsOutput: true });
-testIsolated(["bwrap"], "Codex refreshes one sign-in for several sessions", () => keepsSignIn("codex"), { showsOutput: true });
+testIsolated(["bwrap"], "Claude Code refreshes one sign-in for several sessions", () => keepsSignIn("claude"));
+testIsolated(["bwrap"], "Codex refreshes one sign-in for several sessions", () => keepsSignIn("codex"));

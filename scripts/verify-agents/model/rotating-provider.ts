@@ -20,7 +20,10 @@ export interface Tokens {
 
 /** Returns an unsigned JWT with the claims that Codex reads. */
 export function jwt(claims: object = {}): string {
-  const account = { email: "ada@example.com", "https://api.openai.com/auth": { chatgpt_plan_type: "plus", chatgpt_account_id: "account" } };
+  const account = {
+    email: "ada@example.com",
+    "https://api.openai.com/auth": { chatgpt_plan_type: "plus", chatgpt_account_id: "account", chatgpt_user_id: "ada" },
+  };
   return [{ alg: "none" }, { ...claims, ...account }, {}].map((part) => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
 }
 
@@ -68,7 +71,6 @@ export class RotatingProvider {
     const send = (status: number, body: object) =>
       void response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(body));
     const body = await text(request);
-    console.log("REQ", Date.now() % 1e6, request.method, request.url, this.#valid.has(request.headers.authorization?.slice(7) ?? ""));
     if (request.url?.endsWith("/oauth/token")) {
       const isCurrent = body.includes(this.tokens.refresh);
       if (isCurrent) this.refreshes++;
