@@ -64,6 +64,8 @@ const UNRECORDED: Readonly<Record<string, readonly string[]>> = {
 const RECORDED_BY_KEY = ["Me.updatePreferences", "TenantSettings.update"];
 /** Writes that also record their request, because its effect at a host can outlast it. */
 const RECORDED_BEFORE = ["SessionPullRequests.merge"];
+/** Writes of operators that change their personal data. */
+const RECORDED_IN_TENANT = ["AgentSignIns.start", "SignedInAgents.delete"];
 
 const UUID = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
 
@@ -228,7 +230,7 @@ test.each(endpointsWith("cursor"))("$key returns each item on exactly one page, 
 
 /** Returns the types and actors of the entries in the journal that the requests with an ID have caused. */
 async function entriesOf(tenant: TestTenant, endpoint: Endpoint, requestId: string): Promise<Pick<JournalEntry, "type" | "actor">[]> {
-  if (endpoint.forOperators) {
+  if (endpoint.forOperators && !RECORDED_IN_TENANT.includes(endpoint.key)) {
     return readRows(join(tenant.gateway.dataDir, "platform.db"), `SELECT type, actor FROM journal WHERE correlation_id = '${requestId}'`);
   }
   // Changes in the configuration store are recorded in the background, in their order.
