@@ -57,6 +57,17 @@ export function modelKeyNames(entry: AgentConfig | undefined): string[] {
   return [...new Set([...credentials, ...passEnv, ...Object.keys(env)])].filter(isModelKey);
 }
 
+/** Variable that looks like a key, but holds the token of a subscription. */
+export const SUBSCRIPTION_VARIABLE = "CLAUDE_CODE_OAUTH_TOKEN";
+
+/** Whether an entry gives its agent `SUBSCRIPTION_VARIABLE`. @param gateway environment of the gateway */
+export function passesSubscription(entry: AgentConfig | undefined, gateway: Variables): boolean {
+  if (entry?.runtime !== "acp") return false;
+  const { credentials = [], passEnv = [], env = {} } = entry;
+  const name = SUBSCRIPTION_VARIABLE;
+  return credentials.includes(name) || Boolean(env[name]) || (passEnv.includes(name) && Boolean(gateway[name]));
+}
+
 /** Returns the names of the personal credentials that an agent uses. Pure. */
 export function personalCredentialNames(entry: AgentConfig | undefined): string[] {
   const named = (entry?.credentials ?? []).filter((name) => !ADDRESS_VARIABLE_NAME.test(name));

@@ -15,6 +15,7 @@ const ERRORS = new Map<string, Error>([
 ]);
 
 const catalogueOf = (names: string[], fields: object = {}) => ({
+  entries: new Map([["agent", { runtime: "acp", credentials: names }]]),
   credentials: () => names,
   apiKey: () => null,
   headerCredentials: () => [],
@@ -63,6 +64,19 @@ test("the sign-in of the gateway goes to no other tenant, whose shared sessions 
   const starting = { tenantId: "other", session: { agentType: "agent", credentialScope: "shared" } };
   const provided = await provide(catalogueOf([]), { signIn: { folder: await temporaryFolder() }, starting });
   expect(provided).toMatchObject({ signInFolder: undefined, needsKey: true });
+});
+
+test("the token of a subscription serves the gateway's own user and its owner, and nobody else", async () => {
+  const starting = { tenantId: "other" };
+  const inEntry = catalogueOf([], { entries: new Map([["agent", { runtime: "acp", env: { [OAUTH]: "token" } }]]) });
+  for (const catalogue of [catalogueOf([OAUTH]), inEntry]) {
+    await expect(provide(catalogue, { starting })).rejects.toThrow("serves only its owner");
+    await expect(provide(catalogueOf([]), { starting: { ...starting, tenantCatalogue: catalogue } })).rejects.toThrow("only its owner");
+    expect((await provide(catalogue, { starting: { ...starting, deletesIn: "shared" } })).environment).toEqual({ [OAUTH]: "" });
+  }
+  const own = { credentials: [{ name: OAUTH }], modelKeys: [OAUTH], withheld: [], signIn: null };
+  expect((await provide(catalogueOf([OAUTH]), { own, starting })).environment).toEqual({ [OAUTH]: `own-${OAUTH}` });
+  expect((await provide(catalogueOf([OAUTH]))).environment).toEqual({ [OAUTH]: `shared-${OAUTH}` });
 });
 
 test("a credential that is missing or unreadable stops an agent, unless it only deletes in the home of a session", async () => {

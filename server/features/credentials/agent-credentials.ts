@@ -1,5 +1,5 @@
 import type { AgentCatalogue } from "../../agents/catalogue.ts";
-import { headerSecrets } from "../../agents/entry-secrets.ts";
+import { headerSecrets, passesSubscription, SUBSCRIPTION_VARIABLE } from "../../agents/entry-secrets.ts";
 import { readHomeFile } from "../../agents/home/home-files.ts";
 import { hasModelKey } from "../../agents/home/home-plan.ts";
 import { secretsOfSignIn } from "../../agents/home/refreshed-tokens.ts";
@@ -15,6 +15,8 @@ import type { Credentials } from "./credentials.ts";
 import type { PersonalCredentials, PersonalSecrets } from "./personal-credentials.ts";
 import type { SignInStore } from "./sign-in-store.ts";
 
+const SHARED_SUBSCRIPTION = `${SUBSCRIPTION_VARIABLE} is a subscription, which serves only its owner. Store yours as a personal key, or give the agent an API key in its place. Automations, rooms and integrations need that key.`;
+
 export interface AgentCredentialsOptions {
   readonly credentials: Pick<Credentials, "find">;
   readonly personal: Pick<PersonalCredentials, "use">;
@@ -23,7 +25,7 @@ export interface AgentCredentialsOptions {
   readonly developerTenant: string | null;
   /** Returns what a session uses of its creator, and makes it personal. Null if it uses nothing of theirs. */
   readonly claim: (starting: StartingSession) => Promise<PersonalSecrets | null>;
-  readonly catalogue: Pick<AgentCatalogue, "credentials" | "apiKey" | "headerCredentials" | "secrets">;
+  readonly catalogue: Pick<AgentCatalogue, "entries" | "credentials" | "apiKey" | "headerCredentials" | "secrets">;
 }
 
 /** Creates the source of the credentials and the sign-in that an agent receives: those of the session's creator, else the shared keys. */
@@ -47,6 +49,12 @@ export function agentCredentials({ credentials, personal, signIns, claim, ...opt
     const apiKey = keyName === null ? null : await find(keyName);
     // An empty value replaces that of the entry.
     const environment: Record<string, string> = Object.fromEntries((own?.withheld ?? []).map((name) => [name, ""]));
+    const isDeveloper = tenantId === options.developerTenant;
+    const replacesToken = Object.hasOwn(environment, SUBSCRIPTION_VARIABLE) || own?.modelKeys.includes(SUBSCRIPTION_VARIABLE);
+    if (!isDeveloper && !replacesToken && passesSubscription(catalogue.entries.get(agentType), process.env)) {
+      if (starting.deletesIn === undefined) throw unavailable(SHARED_SUBSCRIPTION);
+      environment[SUBSCRIPTION_VARIABLE] = "";
+    }
     for (const name of [...catalogue.credentials(agentType), ...(own?.modelKeys ?? [])]) {
       if (Object.hasOwn(environment, name) || (isUntrusted(session) && !isModelKey(name))) continue;
       const value = await find(name);
@@ -60,7 +68,6 @@ export function agentCredentials({ credentials, personal, signIns, claim, ...opt
       const value = await find(name);
       if (value !== null) headerCredentials[name] = value;
     }
-    const isDeveloper = tenantId === options.developerTenant;
     const takesGateways = isDeveloper && !tenantCatalogue && !hasModelKey(environment);
     const signInFolder = own?.signIn?.folder ?? (takesGateways ? await signIns.folderOfGateway(tenantId, agentType) : undefined);
     const received = [

@@ -1,6 +1,6 @@
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { AgentCatalogue } from "../../../agents/catalogue.ts";
-import { secretVariables } from "../../../agents/entry-secrets.ts";
+import { passesSubscription, secretVariables } from "../../../agents/entry-secrets.ts";
 import type { Config } from "../../../core/config/environment.ts";
 import type { Env } from "../../../core/config/variables.ts";
 import type { Finding } from "../../../core/observability/finding.ts";
@@ -33,7 +33,7 @@ export async function checkSubscriptions(config: Config, env: Env): Promise<Find
   // Another check reports an invalid file of agents.
   const agents: Record<string, AgentConfig> = config.devMode ? {} : await configuredAgents(config).catch(() => ({}));
   const lacksKey = (entry: AgentConfig) =>
-    entry.runtime === "acp" && !entry.credentials?.length && !secretVariables(entry, env).some(Boolean);
+    passesSubscription(entry, env) || (entry.runtime === "acp" && !entry.credentials?.length && !secretVariables(entry, env).some(Boolean));
   const keyless = Object.entries(agents).flatMap(([agentType, entry]) => (lacksKey(entry) ? agentType : []));
   if (keyless.length === 0) return [];
   const warning = { check: "subscriptions", status: "warning" } as const;
