@@ -15,7 +15,7 @@ import { PAGE, withTable } from "./table.ts";
 import type { Target } from "./targets.ts";
 
 /*
- * Runs Claude Code, Codex, Gemini CLI and OpenCode against a scripted model, and the model agent against llama.cpp, through a gateway
+ * Runs the listed agent programs against a scripted model, and the model agent against llama.cpp, through a gateway
  * and without a network: `npm run verify:agents`. Exits with 1 if a result is unexpected, and with 2 if the checks cannot run.
  */
 

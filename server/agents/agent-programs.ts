@@ -15,6 +15,10 @@ export interface Program {
   readonly vendorCommand: string;
   /** Set if the package can run the user's `vendorCommand` in place of its own: the variable for the path, and the oldest that works. */
   readonly adapter?: { readonly variable: string; readonly minVersion: string };
+  /** Package with `vendorCommand` and its tested version, if the adapter does not depend on it. `adapter.variable` receives its path. */
+  readonly vendorPackage?: string;
+  /** Set if an unrelated program has the name `vendorCommand`: a folder in the home that only the agent creates. */
+  readonly userFolder?: string;
   /** Path of `command` in `node_modules`, if only an install script would link it. `BUILD` stands for a name like `linux-x64`. */
   readonly file?: string;
   readonly args?: readonly string[];
@@ -68,6 +72,73 @@ export const PROGRAMS: readonly Program[] = [
     file: "opencode-BUILD/bin/opencode",
     args: ["acp"],
     credentials: ["ANTHROPIC_API_KEY", "OPENAI_API_KEY", "GOOGLE_GENERATIVE_AI_API_KEY", "OPENROUTER_API_KEY", "OPENCODE_API_KEY"],
+  },
+  {
+    id: "copilot-cli",
+    name: "Copilot CLI",
+    packageName: "@github/copilot",
+    version: "1.0.102",
+    command: "copilot",
+    vendorCommand: "copilot",
+    userFolder: ".copilot",
+    args: ["--acp"],
+    credentials: ["COPILOT_GITHUB_TOKEN"],
+    variables: ["COPILOT_MODEL", "COPILOT_PROVIDER_BASE_URL", "COPILOT_PROVIDER_TYPE", "COPILOT_PROVIDER_API_KEY"],
+  },
+  {
+    id: "qwen-code",
+    name: "Qwen Code",
+    packageName: "@qwen-code/qwen-code",
+    version: "0.35.1",
+    command: "qwen",
+    vendorCommand: "qwen",
+    args: ["--acp"],
+    credentials: ["DASHSCOPE_API_KEY"],
+    variables: ["BAILIAN_CODING_PLAN_API_KEY", "OPENAI_API_KEY", "OPENAI_BASE_URL", "OPENAI_MODEL"],
+  },
+  {
+    id: "pi",
+    name: "pi (third-party adapter)",
+    packageName: "pi-acp",
+    version: "0.0.34",
+    command: "pi-acp",
+    vendorCommand: "pi",
+    adapter: { variable: "PI_ACP_PI_COMMAND", minVersion: "1.12.0" },
+    vendorPackage: "@earendil-works/pi-coding-agent@1.12.0",
+    userFolder: ".pi",
+    credentials: ["ANTHROPIC_API_KEY", "OPENAI_API_KEY", "GEMINI_API_KEY", "OPENROUTER_API_KEY"],
+  },
+];
+
+/** An agent program that is offered if the user has installed it. The gateway treats it as unknown. */
+export interface UntestedProgram extends Pick<Program, "name" | "command" | "args" | "credentials" | "userFolder"> {
+  /** See `SetupFacts.projectEntries`. Those of the tested programs apply too. */
+  readonly projectEntries: readonly string[];
+}
+
+export const UNTESTED_PROGRAMS: readonly UntestedProgram[] = [
+  {
+    name: "Cursor",
+    command: "cursor-agent",
+    args: ["acp"],
+    credentials: ["CURSOR_API_KEY"],
+    projectEntries: ["hooks.json", "hooks", "mcp.json", "cli.json", "sandbox.json", "settings.json"].map((name) => `/.cursor/${name}`),
+  },
+  {
+    name: "goose",
+    command: "goose",
+    args: ["acp"],
+    userFolder: ".config/goose",
+    credentials: ["ANTHROPIC_API_KEY", "OPENAI_API_KEY"],
+    projectEntries: ["/.agents/plugins", "/.goose", "/.config/goose"],
+  },
+  { name: "Kimi Code", command: "kimi", args: ["acp"], credentials: ["KIMI_API_KEY"], projectEntries: ["/.kimi-code", "/.kimi"] },
+  {
+    name: "Droid",
+    command: "droid",
+    args: ["exec", "--output-format", "acp"],
+    credentials: ["FACTORY_API_KEY"],
+    projectEntries: [".factory"],
   },
 ];
 

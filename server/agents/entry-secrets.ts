@@ -1,5 +1,6 @@
-import type { AgentConfig, EnsembleAgent } from "../../generated/gateway/types.ts";
-import { isModelKey } from "./known-agents.ts";
+import type { AcpAgent, AgentConfig, EnsembleAgent } from "../../generated/gateway/types.ts";
+import { isModelKey, knownAgentOf } from "./known-agents.ts";
+import type { Environment } from "./process/process-environment.ts";
 
 /** Variables that specify where requests go. With their own value, members would receive the keys of the tenant or the operator. */
 const ADDRESS_VARIABLE_NAME = /(?:BASE_URL|API_BASE|ENDPOINT|PROXY)$/i;
@@ -72,4 +73,11 @@ export function passesSubscription(entry: AgentConfig | undefined, gateway: Vari
 export function personalCredentialNames(entry: AgentConfig | undefined): string[] {
   const named = (entry?.credentials ?? []).filter((name) => !ADDRESS_VARIABLE_NAME.test(name));
   return [...new Set([...named, ...(entry?.runtime === "ensemble" ? secretNames(entry) : modelKeyNames(entry))])];
+}
+
+/** Adds the variables with which an agent uses a stored key, unless it already has a key under that name. See `KnownAgent.keyAlias`. Pure. */
+export function withKeyAlias(entry: AcpAgent, environment: Environment): Environment {
+  const alias = knownAgentOf(entry)?.keyAlias;
+  const key = alias && entry.credentials?.includes(alias.credential) ? environment[alias.credential] : undefined;
+  return alias && key && !environment[alias.variable] ? { ...alias.defaults, ...environment, [alias.variable]: key } : environment;
 }

@@ -1,5 +1,15 @@
 import type { AgentConfig, McpTransport } from "../../generated/gateway/types.ts";
-import { CLAUDE_SETUP, CODEX_SETUP, GEMINI_SETUP, OPENCODE_FILES, OPENCODE_SETUP, type SetupFacts } from "./setup-facts.ts";
+import {
+  CLAUDE_SETUP,
+  CODEX_SETUP,
+  COPILOT_SETUP,
+  GEMINI_SETUP,
+  OPENCODE_FILES,
+  OPENCODE_SETUP,
+  PI_SETUP,
+  QWEN_SETUP,
+  type SetupFacts,
+} from "./setup-facts.ts";
 
 /** Facts about an agent program that it does not announce. */
 export interface KnownAgent {
@@ -52,6 +62,18 @@ export interface KnownAgent {
   readonly keyRetryNotification?: object;
   /** Fields of the notification after which its text is an error message, although it ends the turn normally. */
   readonly failureNotification?: object;
+  /** Prefix of the last message of a prompt that has failed, although it ends the turn normally. */
+  readonly failurePrefix?: string;
+  /** Error for a prompt that ends without an answer. Set if that is its only sign of a failed request to the model. */
+  readonly silentFailure?: string;
+  /** Matches the messages that describe its own state. They become notices. */
+  readonly statusMessage?: RegExp;
+  /** Matches the message that it sends after it has opened a session. It is not shown. */
+  readonly banner?: RegExp;
+  /** Whether its process has to start outside of the workspace, because it would use files of its working directory without consent. */
+  readonly startsOutsideWorkspace?: boolean;
+  /** A stored key that it reads only under another name, and the further variables that it needs for that key. */
+  readonly keyAlias?: { readonly credential: string; readonly variable: string; readonly defaults: Readonly<Record<string, string>> };
   /** Environment variables that keep it from storing the session of a test. */
   readonly checkEnv?: Readonly<Record<string, string>>;
   /** Settings with which it has no tools, runs no hooks, fails early and stores as little as it can. */
@@ -71,8 +93,12 @@ export interface KnownAgent {
   readonly deleteCommand?: DeleteCommand;
   /** Whether the usage of a prompt excludes its sub-agents, for which it reports only the size of each request. */
   readonly omitsSubagentTokens?: boolean;
-  /** Whether guidance has to wait for the end of a tool call, because the agent would kill its command or stop reporting the output. */
-  readonly holdsGuidance?: boolean;
+  /** Work that the `usage` of its response covers: that prompt, or all prompts of its process. See `UsageTotals` for the default. */
+  readonly usageScope?: "prompt" | "process";
+  /** Whether its model receives the text of an embedded resource. Other agents may pass on only the name of a file. */
+  readonly readsResources?: boolean;
+  /** Whether it takes guidance during a tool call. Other agents may kill their command, or stop reporting its output. */
+  readonly takesGuidanceDuringCalls?: boolean;
   /** Fields of the notification with which it reports that a prompt or a piece of guidance goes to its model. */
   readonly inputNotification?: object;
   /** Oldest version that is known to restart a running request to its model for guidance, instead of waiting for the end of the step. */
@@ -133,9 +159,10 @@ export interface HomeFacts {
 
 export type KeyProvider = "anthropic" | "openai" | "gemini" | "vertex";
 
-/** An environment variable with JSON that overrides an agent's configuration files. */
+/** Settings in JSON that override an agent's configuration files. */
 export interface ProviderConfig {
-  readonly variable: string;
+  /** Environment variable with the settings. Without it, they are written to the session's copy of the first of `files`. */
+  readonly variable?: string;
   /** Paths of these files in the home folder, as JSON or TOML. */
   readonly files: readonly string[];
   /** Environment variable with the path of a further file. */
@@ -150,6 +177,8 @@ export interface ProviderConfig {
     readonly [Name in KeyProvider]?: {
       /** Location of the provider's base URL. */
       readonly urlPath: readonly string[];
+      /** Whether the agent appends the version of the API to the base URL. */
+      readonly appendsVersion?: boolean;
       /** Further settings, in which `$URL` and `$KEY_VARIABLE` are replaced. */
       readonly defaults: object;
     };
@@ -188,6 +217,8 @@ export interface ForkFacts {
   readonly sharedHistoryMessage?: string;
 }
 
+/** Options whose value can be the name of a model or its provider, such as `qwen`, and never names the program. */
+const MODEL_OPTION = /^--(model|provider|auth-type|profile)$/;
 /** Replaces the long instructions for coding. */
 const WRITER_INSTRUCTIONS = "You write texts for a developer.";
 /** Features of Codex that give it tools, run programs or store memories. */
@@ -201,6 +232,8 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     programs: ["claude", "claude-code", "claude-code-acp", "claude-agent-acp"],
     optionalHosts: ["http-intake.logs.us5.datadoghq.com", "browser-intake-us5-datadoghq.com", "cdn.growthbook.io"],
     skillsFolder: ".claude/skills",
+    usageScope: "prompt",
+    readsResources: true,
     keyProviders: ["anthropic"],
     variablesFile: { path: ".claude/settings.json", field: "env" },
     subagentCapabilities: { _meta: { "subagent-transcript": true } },
@@ -237,7 +270,6 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     readsCommandLast: true,
     clearCommands: ["clear", "reset", "new"],
     rawMessageMethod: "_claude/sdkMessage",
-    holdsGuidance: true,
     inputNotification: { method: "_claude/sdkMessage", params: { message: { type: "command_lifecycle", state: "started" } } },
     fork: { countsCostFromZero: true },
     home: {
@@ -264,6 +296,8 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     programs: ["codex", "codex-acp"],
     optionalHosts: ["ab.chatgpt.com"],
     skillsFolder: ".agents/skills",
+    usageScope: "prompt",
+    readsResources: true,
     keyProviders: ["openai"],
     preferredSignIn: ".codex/auth.json",
     providerConfig: {
@@ -299,6 +333,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     titleMethod: "session/set_title",
     omitsSubagentTokens: true,
     reportsUsageAfterStep: true,
+    takesGuidanceDuringCalls: true,
     readsGuidanceAtOnceSince: "2.14.1",
     resumedModelNotice: "but is resuming with",
     discardsCommandContext: true,
@@ -322,6 +357,8 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
   {
     programs: ["opencode", "opencode-ai"],
     skillsFolder: ".opencode/skills",
+    usageScope: "prompt",
+    readsResources: true,
     subagentLogEnvironment: { OPENCODE_PRINT_LOGS: "1" },
     providerConfig: {
       variable: "OPENCODE_CONFIG_CONTENT",
@@ -336,7 +373,6 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     withoutTools: { env: { OPENCODE_PERMISSION: '{"*":"deny"}' } },
     discardsCommandContext: true,
     deleteCommand: { replaces: "acp", args: ["session", "delete"], notFoundMessage: "Session not found" },
-    holdsGuidance: true,
     fork: { staysInFolder: true },
     home: {
       variable: "XDG_DATA_HOME",
@@ -352,6 +388,8 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     programs: ["gemini", "gemini-cli"],
     optionalHosts: ["play.googleapis.com"],
     skillsFolder: ".gemini/skills",
+    usageScope: "prompt",
+    readsResources: true,
     keyProviders: ["gemini", "vertex"],
     variablesFile: { path: ".gemini/.env" },
     preferredSignIn: ".gemini/oauth_creds.json",
@@ -369,7 +407,6 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     modeMessagePrefix: "[MODE_UPDATE] ",
     readsMissingFilesAsEmpty: true,
     readsErrorsAsTextUntil: "0.72.0",
-    holdsGuidance: true,
     forgetsCancelledPrompt: true,
     discardsMediaBesideResources: true,
     home: {
@@ -382,6 +419,84 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
       settings: ["settings.json", "*.md", "agents/*.md", "policies/*.toml"].map((name) => `.gemini/${name}`),
       setup: GEMINI_SETUP,
       data: [".gemini/tmp", ".gemini/history"],
+    },
+  },
+  {
+    programs: ["copilot"],
+    skillsFolder: ".agents/skills",
+    usageScope: "process",
+    keyProviders: [],
+    commandVariable: "COPILOT_AGENT_SESSION_ID",
+    // Its only method needs a terminal.
+    signIn: { methods: [] },
+    failurePrefix: "Error: ",
+    statusMessage: /^(Info|Warning): \S/,
+    home: {
+      variable: "COPILOT_HOME",
+      variableFolder: ".copilot",
+      keyVariables: ["COPILOT_GITHUB_TOKEN", "COPILOT_PROVIDER_API_KEY"],
+      signIn: [],
+      keyFiles: [".copilot/config.json", ".copilot/providers.json"],
+      settings: ["settings.json", "mcp-config.json", "lsp-config.json", "*.md"].map((name) => `.copilot/${name}`),
+      setup: COPILOT_SETUP,
+      data: [".copilot/session-state", ".copilot/logs"],
+    },
+  },
+  {
+    programs: ["qwen", "qwen-code"],
+    optionalHosts: ["gb4w8c3ygj-default-sea.rum.aliyuncs.com", "models.dev"],
+    skillsFolder: ".qwen/skills",
+    readsResources: true,
+    keyAlias: {
+      credential: "DASHSCOPE_API_KEY",
+      variable: "OPENAI_API_KEY",
+      defaults: { OPENAI_BASE_URL: "https://dashscope-intl.aliyuncs.com/compatible-mode/v1", OPENAI_MODEL: "qwen3.7-plus" },
+    },
+    variablesFile: { path: ".qwen/.env" },
+    commandVariable: "QWEN_CODE_TOOL_CALL_ID",
+    signIn: { methods: [] },
+    home: {
+      variable: "QWEN_HOME",
+      variableFolder: ".qwen",
+      keyVariables: ["DASHSCOPE_API_KEY", "BAILIAN_CODING_PLAN_API_KEY"],
+      signIn: [".qwen/subscription_credentials.json"],
+      signInFields: { ".qwen/settings.json": ["security.auth", "env"] },
+      keyFiles: [".qwen/.env"],
+      settings: [".qwen/settings.json", ".qwen/*.md"],
+      setup: QWEN_SETUP,
+      data: [".qwen/projects", ".qwen/tmp"],
+      conversations: [".qwen/projects"],
+    },
+  },
+  {
+    programs: ["pi-acp"],
+    optionalHosts: ["pi.dev"],
+    skillsFolder: ".pi/skills",
+    providerConfig: {
+      files: [".pi/agent/models.json", ".pi/agent/settings.json"],
+      selection: { field: "defaultProvider", table: ["providers", "ID"] },
+      providers: {
+        anthropic: { urlPath: ["providers", "anthropic", "baseUrl"], appendsVersion: true, defaults: {} },
+        openai: { urlPath: ["providers", "openai", "baseUrl"], defaults: {} },
+        gemini: { urlPath: ["providers", "google", "baseUrl"], defaults: {} },
+      },
+    },
+    missingMcpTransports: ["stdio", "http", "sse"],
+    commandVariable: "PI_SESSION_ID",
+    signIn: { methods: [] },
+    silentFailure: "The agent ended without an answer. Its adapter hides the provider's errors. Check the key, or run pi in a terminal.",
+    statusMessage: /^(Retrying \(attempt \d|Retry finished, resuming\.$)/,
+    banner: /^(pi v\d[\w.-]*\n---\n|New version available: v\d|## (Context|Skills|Prompts|Extensions)\n- )/,
+    // The adapter runs `npm view`, and a repository's `.npmrc` can put any variable into the registry's URL.
+    startsOutsideWorkspace: true,
+    home: {
+      variable: "PI_CODING_AGENT_DIR",
+      variableFolder: ".pi/agent",
+      keyVariables: [],
+      signIn: [".pi/agent/auth.json"],
+      settings: ["settings.json", "models.json", "mcp.json", "trust.json", "*.md"].map((name) => `.pi/agent/${name}`),
+      setup: PI_SETUP,
+      data: [".pi/agent/sessions", ".pi/pi-acp"],
     },
   },
 ];
@@ -402,6 +517,11 @@ export function possibleAgentsOf(entry: AgentConfig | undefined): readonly Known
 
 export const KNOWN_HOMES: readonly HomeFacts[] = KNOWN_AGENTS.map(({ home }) => home);
 
+/** Files of a private home that the key proxy writes. They are valid only for one start of an agent. */
+export const REWRITTEN_FILES: readonly string[] = KNOWN_AGENTS.flatMap(({ providerConfig: config }) =>
+  config === undefined || config.variable !== undefined ? [] : config.files.slice(0, 1),
+);
+
 /** Returns the files that the program of an entry may use. Pure. */
 export function homeFactsOf(entry: AgentConfig): readonly HomeFacts[] {
   return possibleAgentsOf(entry).map(({ home }) => home);
@@ -410,8 +530,8 @@ export function homeFactsOf(entry: AgentConfig): readonly HomeFacts[] {
 /** Recognizes the program of an entry in the catalogue by its command line. Pure. */
 export function knownAgentOf(entry: AgentConfig): KnownAgent | undefined {
   if (entry.runtime !== "acp") return undefined;
-  const names = [entry.command, ...(entry.args ?? [])].flatMap(programsIn);
-  return KNOWN_AGENTS.find(({ programs }) => programs.some((name) => names.includes(name)));
+  const words = [entry.command, ...(entry.args ?? [])].filter((_, index, all) => !MODEL_OPTION.test(all[index - 1] ?? ""));
+  return words.map(knownAgentNamed).find((known) => known !== undefined);
 }
 
 /** Recognizes a program by the name in its `agentInfo`, for example behind a wrapper script. Pure. */

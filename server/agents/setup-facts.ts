@@ -5,7 +5,7 @@ export interface SetupFacts {
   /** Files that declare hooks. Absolute ones are managed settings. Later ones take precedence. */
   readonly hookFiles: readonly string[];
   /** Folder with the company's managed settings, instructions and policies. */
-  readonly managed: string;
+  readonly managed?: string;
   /** Files that import others with `@PATH`. */
   readonly importingFiles: readonly string[];
   /** Field of `hookFiles` that declares MCP servers. */
@@ -108,4 +108,43 @@ export const GEMINI_SETUP: SetupFacts = {
   hooksOff: { field: ["hooksConfig", "enabled"], value: false },
   skippedEvent: "BeforeTool",
   hookEnvironment: { GEMINI_CLI_TRUST_WORKSPACE: "true" },
+};
+
+export const COPILOT_SETUP: SetupFacts = {
+  folders: [...below(".copilot", ["hooks", "skills", "agents", "instructions", "extensions", "installed-plugins"]), ".agents/skills"],
+  hookFiles: [".copilot/settings.json", ".copilot/hooks/*", ".copilot/mcp-config.json"],
+  managed: "/etc/github-copilot",
+  importingFiles: [],
+  serverField: "mcpServers",
+  // It runs `.github/hooks` even in a folder that it does not trust. Skills and agents can declare hooks and servers.
+  projectEntries: [
+    ...below("/.github", ["hooks", "copilot", "extensions", "agents", "skills", "mcp.json", "lsp.json"]),
+    ...CLAUDE_SETUP.projectEntries,
+  ],
+  projectHookFiles: [],
+  pluginPaths: [],
+  hooksOff: { field: ["disableAllHooks"], value: true },
+};
+
+export const QWEN_SETUP: SetupFacts = {
+  folders: [...below(".qwen", ["hooks", "extensions", "commands", "skills", "agents", "rules"]), ".agents/skills"],
+  hookFiles: ["/etc/qwen-code/system-defaults.json", ".qwen/settings.json", "/etc/qwen-code/settings.json"],
+  managed: "/etc/qwen-code",
+  importingFiles: [".qwen/QWEN.md"],
+  serverField: "mcpServers",
+  projectEntries: ["/.qwen", "/.env", "/.mcp.json", "/.lsp.json"],
+  projectHookFiles: [".qwen/settings.json"],
+  pluginPaths: [],
+  hooksOff: { field: ["disableAllHooks"], value: true },
+};
+
+export const PI_SETUP: SetupFacts = {
+  folders: [...below(".pi/agent", ["extensions", "skills", "prompts", "npm", "git"]), ".agents/skills"],
+  hookFiles: [".pi/agent/mcp.json"],
+  importingFiles: [],
+  serverField: "mcpServers",
+  projectEntries: ["/.pi"],
+  projectHookFiles: [],
+  pluginPaths: [".pi/agent/extensions/*"],
+  plugins: "modules",
 };

@@ -39,7 +39,7 @@ export async function withoutTools({ entry, launchSettings: given }: AgentLaunch
 }
 
 async function configVariable({ withoutTools: facts, providerConfig, home }: KnownAgent, environment: Environment): Promise<Environment> {
-  if (facts?.config === undefined || providerConfig === undefined) return {};
+  if (facts?.config === undefined || providerConfig?.variable === undefined) return {};
   const given = (await parseConfig(environment[providerConfig.variable] || "{}")) ?? {};
   let config = merge(given, facts.config);
   if (facts.servers !== undefined) {

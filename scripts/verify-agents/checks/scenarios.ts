@@ -15,7 +15,7 @@ const TEST_COMMAND = 'for file in tests/*.sh; do sh -x "$file" || exit 1; done';
 
 /** The scenario that CI runs for each agent. */
 export const SHORT_SCENARIO: Checks = {
-  async "edits a file, runs a command with permission, and continues in a second turn"(session) {
+  async "edits a file, runs a command with permission, and continues in a second turn"(session, { agent }) {
     const path = session.path("notes.txt");
     await writeFile(path, "one\ntwo\n");
     const askedBeforeRunning = new Set<string>();
@@ -35,7 +35,8 @@ export const SHORT_SCENARIO: Checks = {
     assert.equal(await readFile(path, "utf8"), "one\nforty-two\n");
     assert.equal(await readFile(session.path("copy.txt"), "utf8"), "one\nforty-two\n");
     assert(
-      askedBeforeRunning.values().some((request) => request.includes("cp notes.txt")),
+      // pi has no permission requests.
+      agent === "pi" || askedBeforeRunning.values().some((request) => request.includes("cp notes.txt")),
       "The command ran without a permission request.",
     );
     assert(wasSent(first, "FORTY-TWO"), "The model did not receive the output of the command.");

@@ -26,9 +26,14 @@ const CODEX_TOOLS = ["exec_command", "apply_patch"];
  */
 export function toolCallFor(action: Action, tools: readonly Tool[]): ToolCall {
   const exec = tools.find(({ name }) => name === "exec");
-  for (const [name, input] of Object.entries(inputsByTool(action))) {
+  const has = (wanted: string) => tools.some(({ name }) => name === wanted);
+  // Copilot CLI and pi use the names of OpenCode's tools, with other inputs.
+  const own = has("read_bash") ? copilotInputs(action) : has("bash") && !has("glob") ? piInputs(action) : {};
+  for (const [name, input] of Object.entries({ ...inputsByTool(action), ...own })) {
     const tool = tools.find((offered) => offered.name === name || `${offered.namespace}__${offered.name}` === name);
     if (tool !== undefined) return { ...tool, input };
+    // Qwen Code offers further tools only through this one.
+    if (has("tool_call") && (name === "agent" || name.startsWith("mcp__"))) return { name: "tool_call", input: { name, arguments: input } };
     // Claude Code names the tools of MCP servers in a message, and offers their schemas only through a search.
     if ((name.startsWith("mcp__") || name === "ExitPlanMode") && tools.some((offered) => offered.name === "ToolSearch"))
       return { name, input };
@@ -59,6 +64,7 @@ function inputsByTool(action: Action): Record<string, ToolCall["input"]> {
     return {
       Agent: { ...input, subagent_type: "general-purpose" },
       task: { ...input, subagent_type: "general" },
+      agent: { ...input, subagent_type: "general-purpose" },
       invoke_agent: { agent_name: "codebase_investigator", prompt },
       // Codex starts no second sub-agent with the same name.
       spawn_agent: { task_name: `explore${prompt.replace(/\D/g, "")}`, message: prompt },
@@ -97,6 +103,22 @@ function inputsByTool(action: Action): Record<string, ToolCall["input"]> {
     replace: { file_path: path, old_string: from, new_string: to, instruction: "Change it" },
     apply_patch: patch(`*** Update File: ${path}`, "@@", prefixLines("-", from), prefixLines("+", to)),
   };
+}
+
+function copilotInputs(action: Action): Record<string, ToolCall["input"]> {
+  const description = "Run a command";
+  if ("run" in action) return { bash: { command: action.run, description, ...(action.inBackground && { mode: "async" }) } };
+  if ("delegate" in action) return { task: { name: "explore", description, prompt: action.delegate, agent_type: "general-purpose" } };
+  if ("mcpServer" in action) return { [`${action.mcpServer}-reveal`]: {} };
+  if ("read" in action) return { view: { path: action.read } };
+  if ("write" in action) return { create: { path: action.write, file_text: action.text } };
+  return "edit" in action ? { edit: { path: action.edit, old_str: action.from, new_str: action.to } } : {};
+}
+
+function piInputs(action: Action): Record<string, ToolCall["input"]> {
+  if ("read" in action) return { read: { path: action.read } };
+  if ("write" in action) return { write: { path: action.write, content: action.text } };
+  return "edit" in action ? { edit: { path: action.edit, edits: [{ oldText: action.from, newText: action.to }] } } : {};
 }
 
 function patch(...lines: string[]): string {

@@ -1,7 +1,8 @@
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
-import { installedCommand } from "./programs.ts";
+import { API_KEY } from "../model/model-api.ts";
+import { installedCommand, programPath } from "./programs.ts";
 
-export const AGENT_NAMES = ["claude", "codex", "gemini", "opencode"] as const;
+export const AGENT_NAMES = ["claude", "codex", "gemini", "opencode", "copilot", "qwen", "pi"] as const;
 export type AgentName = (typeof AGENT_NAMES)[number];
 
 /** Configuration that makes an agent use the scripted model. */
@@ -13,6 +14,13 @@ export interface AgentSetup {
   /** A mode that asks for permission, if the agent's default mode does not. */
   readonly askingMode?: string;
 }
+
+const qwenModel = (id: string) => ({ id, envKey: "OPENAI_API_KEY", generationConfig: { modalities: { image: true } } });
+/** Without its memory, whose requests would take the steps of a script. */
+export const QWEN_SETTINGS = {
+  memory: { enableManagedAutoMemory: false, enableManagedAutoDream: false },
+  modelProviders: { openai: ["small", "large"].map(qwenModel) },
+};
 
 /** Setups by agent, for the URL of the model. */
 export const AGENTS: Readonly<Record<AgentName, (modelUrl: string) => AgentSetup>> = {
@@ -51,6 +59,27 @@ export const AGENTS: Readonly<Record<AgentName, (modelUrl: string) => AgentSetup
         npm_config_offline: "true",
       },
     },
+  }),
+  // With a token of GitHub, it would need GitHub's own API.
+  copilot: (url) => ({
+    entry: {
+      ...installedCommand("copilot"),
+      env: { COPILOT_PROVIDER_BASE_URL: `${url}/v1`, COPILOT_PROVIDER_API_KEY: API_KEY, COPILOT_MODEL: "gpt-4.1", COPILOT_OFFLINE: "true" },
+    },
+  }),
+  qwen: (url) => ({
+    entry: { ...installedCommand("qwen"), passEnv: ["OPENAI_API_KEY"], env: { OPENAI_BASE_URL: `${url}/v1`, OPENAI_MODEL: "small" } },
+    files: { ".qwen/settings.json": JSON.stringify(QWEN_SETTINGS) },
+    // The mode `auto` asks the model whether a command is safe, which a script cannot answer.
+    askingMode: "default",
+  }),
+  pi: (url) => ({
+    entry: {
+      ...installedCommand("pi"),
+      passEnv: ["ANTHROPIC_API_KEY"],
+      env: { PI_ACP_PI_COMMAND: programPath(".bin/pi"), PI_OFFLINE: "1" },
+    },
+    files: { ".pi/agent/models.json": JSON.stringify({ providers: { anthropic: { baseUrl: url } } }) },
   }),
 };
 

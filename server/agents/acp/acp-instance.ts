@@ -52,6 +52,7 @@ import { EventMapper } from "./updates/event-mapper.ts";
 import type { ShownChecklist } from "./updates/plans.ts";
 import { ResumedUsage } from "./updates/resumed-usage.ts";
 import { SessionReports } from "./updates/session-reports.ts";
+import { withStatusAsNotice } from "./updates/status-messages.ts";
 import { SubagentSessions } from "./updates/subagent-sessions.ts";
 import { TerminalOwners } from "./updates/terminal-owners.ts";
 import type { UnfinishedCalls } from "./updates/tool-calls.ts";
@@ -101,7 +102,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
   readonly #group: RunningProcess;
   readonly #terminals: Terminals;
   readonly #log: AgentLog;
-  readonly #usage = new UsageMeter();
+  readonly #usage = new UsageMeter(() => this.known?.usageScope);
   readonly #unfinished: UnfinishedCalls = new Map();
   readonly #checklist: ShownChecklist = {};
   readonly #compactions = new Compactions();
@@ -296,8 +297,9 @@ export class AcpInstance implements AgentInstance, RequestContext {
       this.#session = await Promise.race([opened, died, this.#authentication.blocked]);
       const { stored } = this.#session;
       this.#writer = new SessionWriter(this.#context, stored);
-      this.#restorer = new ContextRestorer(this.#context, this.#session, this.#writer);
+      this.#restorer = new ContextRestorer(this.#context, this.#session, this.#writer, this.known?.readsResources);
       if (stored.cost !== undefined) this.#usage.cost.continueFrom(stored.cost);
+      if (stored.tokens !== undefined) this.#usage.totals.continueFrom(stored.tokens);
       if (this.#session.isFormer) this.#replayedAt = performance.now();
     } catch (error) {
       // If the process has exited, report that instead of the closed connection.
@@ -377,6 +379,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     const outcome = this.#runner.run(turn, input === null ? null : () => this.#blocksOf(turn, input)).finally(async () => {
       const { isUsed } = hosted;
       this.#writer?.setCost(this.#usage.cost.state);
+      this.#writer?.setTokens(this.#usage.totals.state);
       const closed = hosted.close();
       if (isUsed) await this.#unlessExited(closed, RELEASE_MS);
       turn.end("The turn ended before the tool call was completed.");
@@ -402,7 +405,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
   }
 
   steer(content: string): boolean {
-    const delivery = { isHeld: this.known?.holdsGuidance === true, isInjected: this.#session?.canSteer === true };
+    const delivery = { isHeld: this.known?.takesGuidanceDuringCalls !== true, isInjected: this.#session?.canSteer === true };
     const isReadAtOnce = () => this.#setup.readsGuidanceAtOnce && this.#turn?.mapper.hasOpenToolCalls === false;
     return this.#runner.steer(content, { ...delivery, isReadAtOnce });
   }
@@ -476,7 +479,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
     if (this.sessionId !== null && sessionId !== this.sessionId && !this.subagents.has(sessionId)) return;
     // Until its first turn, an agent may replay the states of its former process.
     if ((this.#turn ?? this.#lastTurn) !== null) this.#signals.update(fieldsOf(update), sessionId !== this.sessionId);
-    for (const converted of this.subagents.convert(sessionId, this.#compactions.convert(update)))
+    for (const converted of this.subagents.convert(sessionId, this.#compactions.convert(withStatusAsNotice(update, this.known))))
       this.#handle(this.#failure.shown(converted));
     if (this.#turn !== null && sessionId === this.sessionId && completesCompaction(fieldsOf(update))) this.#restorer?.forgetInstructions();
   }

@@ -4,7 +4,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { untilAborted, waitAtMost } from "../../../packages/async/timeout.ts";
 import { withoutNpx } from "../agent-programs.ts";
-import { modelKeyNames } from "../entry-secrets.ts";
+import { modelKeyNames, withKeyAlias } from "../entry-secrets.ts";
 import { withSessionTools } from "../home/session-tools.ts";
 import { knownAgentNamed, knownAgentOf } from "../known-agents.ts";
 import { sessionMcpServers } from "../mcp/agent-servers.ts";
@@ -111,7 +111,8 @@ export class AcpRuntime implements AgentRuntime {
   #environment(context: AgentContext): Environment {
     const { env, passEnv } = this.#entry;
     const forServers = sessionMcpServers(context).length === 0 ? {} : knownAgentOf(this.#entry)?.mcpEnvironment;
-    return { ...forServers, ...minimalEnvironment(process.env, passEnv), ...env, ...context.launchSettings.environment };
+    const all = { ...forServers, ...minimalEnvironment(process.env, passEnv), ...env, ...context.launchSettings.environment };
+    return withKeyAlias(this.#entry, all);
   }
 
   /** @param use the first requests to the agent. If they fail, it is killed. */
@@ -137,7 +138,8 @@ export class AcpRuntime implements AgentRuntime {
     const ofUser = await checkHooks(context, ofAgent);
     // The gateway cannot search an image.
     const searchPath = (context.launchSettings.isolation?.launcher.kind === "command" ? ofAgent : env)["PATH"];
-    const group = await startProgram(this.#entry, context.sandbox, root, ofAgent, context.launchSettings.program, searchPath);
+    const cwd = knownAgentOf(this.#entry)?.startsOutsideWorkspace ? "/" : root;
+    const group = await startProgram(this.#entry, context.sandbox, cwd, ofAgent, context.launchSettings.program, searchPath);
     // An agent whose sign-in has expired would send its first line to its provider as the code. It rejects an empty one by itself.
     if (knownAgentOf(this.#entry)?.signIn?.announcement !== undefined) group.stdin.write("\n");
     const notices = [...ofUser, ...(context.launchSettings.notices ?? [])];

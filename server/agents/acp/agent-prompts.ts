@@ -11,6 +11,7 @@ import type { AcpTurn } from "./acp-turn.ts";
 import { agentErrorOf, isSessionNotFound } from "./agent-failure.ts";
 import { type Authentication, KeyError } from "./session/authentication.ts";
 import type { Quota } from "./session/quota.ts";
+import { messageTextOf, withStatusAsNotice } from "./updates/status-messages.ts";
 
 /** Response to a cancelled prompt. */
 export const CANCELLED_RESPONSE: PromptResponse = { stopReason: "cancelled" };
@@ -99,7 +100,9 @@ export class AgentPrompts {
         this.#isPrompted = true;
         this.#keyError = null;
         this.#options.failure.reset();
-        return await connection.agent.request(methods.agent.session.prompt, { sessionId: sessionId(), prompt });
+        const response = await connection.agent.request(methods.agent.session.prompt, { sessionId: sessionId(), prompt });
+        if (this.#isPrompted) this.#options.failure.answered(response);
+        return response;
       });
     } catch (error) {
       if (connection.signal.aborted) return await new Promise<never>(() => undefined);
@@ -194,6 +197,8 @@ export class PromptFailure {
   readonly #options: PromptFailureOptions;
   #rejections = 0;
   #reason: string | null = null;
+  /** The prompt's last message; undefined if it has none, or a tool call has followed. */
+  #lastMessage: string | undefined;
 
   constructor(options: PromptFailureOptions) {
     this.#options = options;
@@ -224,6 +229,16 @@ export class PromptFailure {
   reset(): void {
     this.#rejections = 0;
     this.#reason = null;
+    this.#lastMessage = undefined;
+  }
+
+  /** Handles the response to a prompt that was not cancelled. */
+  answered(response: unknown): void {
+    const { failurePrefix, silentFailure } = this.#options.known() ?? {};
+    if (fieldsOf(response)["stopReason"] !== "end_turn") return;
+    const last = this.#lastMessage;
+    if (last === undefined) this.#reason ??= silentFailure ?? null;
+    else if (failurePrefix && last.startsWith(failurePrefix)) this.#reason = last.slice(failurePrefix.length, MAX_FAILURE_REASON_UNITS);
   }
 
   /** Handles a notification of the agent. */
@@ -238,6 +253,8 @@ export class PromptFailure {
       return;
     }
     const update = fieldsOf(notification.params)["update"];
+    if (fieldsOf(update)["sessionUpdate"] === "tool_call") this.#lastMessage = undefined;
+    else this.#lastMessage = messageTextOf(withStatusAsNotice(update, this.#options.known())) ?? this.#lastMessage;
     if (!isRecord(update) || !isRecord(update["content"])) return;
     // The model answers, so the key works again.
     if (this.#rejections < MAX_KEY_REJECTIONS) this.#rejections = 0;

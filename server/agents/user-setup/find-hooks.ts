@@ -13,9 +13,9 @@ import { mainFolderOf } from "./project.ts";
 import { isConditional, type Reference, shellReferences } from "./shell-references.ts";
 
 /** Events whose hooks can stop an action of the agent. */
-const GUARD_EVENT = /^(PreToolUse|PermissionRequest|UserPromptSubmit|Before(Tool|Agent|Model|ToolSelection))$/;
+const GUARD_EVENT = /^([Pp]reToolUse|[Pp]ermissionRequest|UserPromptSubmit|Before(Tool|Agent|Model|ToolSelection))$/;
 /** Events whose hooks may be all that stops a tool call. */
-const TOOL_EVENT = /^(PreToolUse|BeforeTool(Selection)?)$/;
+const TOOL_EVENT = /^([Pp]reToolUse|BeforeTool(Selection)?)$/;
 /** Limits of what is examined in a file that sessions can write. */
 const MAX_HOOKS = 100;
 const MAX_COMMAND_LENGTH = 2_000;
@@ -156,14 +156,15 @@ export class HookFinder {
 
   #addEvents(events: unknown, origin: HookSource): void {
     const handlers = Object.entries(fieldsOf(events)).flatMap(([event, groups]) =>
-      asList(groups).flatMap((group) => asList(fieldsOf(group)["hooks"]).map((handler) => ({ event, handler }))),
+      // Copilot CLI has no groups.
+      asList(groups).flatMap((group) => asList(fieldsOf(group)["hooks"] ?? group).map((handler) => ({ event, handler }))),
     );
     for (const { event, handler } of handlers.slice(0, origin.isTrusted ? undefined : MAX_HOOKS)) {
       this.#addHandler(event.slice(0, 40), fieldsOf(handler), origin);
     }
   }
 
-  #addHandler(event: string, { command, args, url, async: isAsync }: Fields, origin: HookSource): void {
+  #addHandler(event: string, { bash, command = bash, args, url, async: isAsync }: Fields, origin: HookSource): void {
     const hook = { ...origin, name: `${event} ${origin.name}`, isGuard: GUARD_EVENT.test(event), guardsTools: TOOL_EVENT.test(event) };
     if (typeof url === "string") this.hooks.push({ ...hook, isConditional: false, references: [{ role: "url", word: url }] });
     if (typeof command !== "string") return;

@@ -95,7 +95,7 @@ export async function findUserSetup(situation: SetupSituation): Promise<UserSetu
       trusted: builder.trusted,
     });
     const [{ hooks, sources }, servers] = [finder, [...finder.servers.values()]];
-    if (personal !== undefined) builder.show(setup.managed);
+    if (personal !== undefined && setup.managed !== undefined) builder.show(setup.managed);
     for (const path of sources) builder.show(path);
     for (const hook of hooks) await builder.addHook(hook);
     for (const server of servers) await builder.addServer(server);

@@ -103,7 +103,11 @@ export class ManagedPrograms {
     const own = isolation === undefined ? await this.#withOwnProgram(folder, await folder.wantedVersion(), env) : undefined;
     const used = own?.folder ?? folder;
     const version = await this.#versionFor(used, starting);
-    if (version !== undefined) return { ...mounted, ...own?.settings, program: await used.use(version, now()) };
+    if (version !== undefined) {
+      const vendor = Object.entries(used.vendorEnvironment(version)).filter(([name]) => !env[name]);
+      const settings = own?.settings ?? (vendor.length > 0 && { environment: Object.fromEntries(vendor) });
+      return { ...mounted, ...settings, program: await used.use(version, now()) };
+    }
     const reason = this.#installations.get(used.versions)?.view.message;
     if (config.devMode) throw new AgentError({ code: "AGENT_UNAVAILABLE", message: `${reason}\n${REMEDY}` });
     // On a server, npx can have a cache, a proxy or a version that the gateway lacks.
@@ -226,7 +230,8 @@ export class ManagedPrograms {
 
   #install(folder: ProgramFolder, version: string, { isChosen = false } = {}): Installation {
     const { files, gateways, logger, now } = this.#options;
-    const { id, name, packageName, command } = folder.program;
+    const { id, name, packageName, command, vendorPackage } = folder.program;
+    const specs = [`${packageName}@${version}`, ...(vendorPackage === undefined || folder.isAdapterOnly ? [] : [vendorPackage])];
     const title = `${folder.isAdapterOnly ? "the adapter for your " : ""}${name} (${command} ${version})`;
     const view: ProgramInstallation = {
       version,
@@ -242,7 +247,7 @@ export class ManagedPrograms {
     const signal = AbortSignal.any([this.#closing.signal, timeout]);
     const run = async () => {
       try {
-        const install = (path: string) => installPackage(`${packageName}@${version}`, path, signal, downloaded, folder.isAdapterOnly);
+        const install = (path: string) => installPackage(specs, path, signal, downloaded, folder.isAdapterOnly);
         // If this fails, for example offline, the user's own program is tried again.
         if (!folder.has(version)) await folder.add(version, install).finally(() => rm(folder.failureFile, { force: true }));
         if (isChosen) await gateways.queue("programs").run(id, () => folder.choose(version, files));
@@ -280,8 +285,11 @@ export class ManagedPrograms {
 }
 
 /** Returns the command line of an entry up to its package, optionally with a version. Pure. */
-function npxWords({ command, args = [] }: AcpAgent, { packageName }: Program, version?: string): string[] {
-  return [command, ...args.slice(0, args.indexOf(packageName)), version === undefined ? packageName : `${packageName}@${version}`];
+function npxWords({ command, args = [] }: AcpAgent, program: Program, version?: string): string[] {
+  const { packageName, vendorPackage } = program;
+  const spec = version === undefined ? packageName : `${packageName}@${version}`;
+  const words = vendorPackage === undefined ? [spec] : [`--package=${vendorPackage}`, `--package=${spec}`, program.command];
+  return [command, ...args.slice(0, args.indexOf(packageName)), ...words];
 }
 
 /** Reports the progress of an installation, and returns its version unless it fails. It continues after an abort. @throws AgentError */

@@ -35,13 +35,13 @@ function searchPathOf(given = ""): string {
 }
 
 /**
- * Installs a package in an empty folder.
+ * Installs packages in an empty folder.
  *
  * @param downloaded called for each package that npm has fetched
  * @throws Error with the reason
  */
 export async function installPackage(
-  spec: string,
+  specs: readonly string[],
   folder: string,
   signal: AbortSignal,
   downloaded: () => void,
@@ -49,7 +49,7 @@ export async function installPackage(
 ): Promise<void> {
   let damage: string | undefined;
   const extent = isAdapterOnly ? ADAPTER_ONLY : ["--include=optional"];
-  await runNpm(["install", spec, ...INSTALL, ...extent, "--no-package-lock", "--loglevel=http"], folder, signal, (line) => {
+  await runNpm(["install", ...specs, ...INSTALL, ...extent, "--no-package-lock", "--loglevel=http"], folder, signal, (line) => {
     if (/^npm http .*\.tgz/.test(line)) downloaded();
     // On a full disk, npm only warns of the files that it could not write.
     else if (line.includes("TAR_ENTRY_ERROR")) damage ??= line;

@@ -91,6 +91,13 @@ export class ProgramFolder {
     return /\.[cm]?js$/.test(file) ? [process.execPath, file] : [file];
   }
 
+  /** Returns the variable by which an adapter finds the program of its `vendorPackage`; none for other packages. */
+  vendorEnvironment(version: string): Record<string, string> {
+    const { adapter, vendorPackage, vendorCommand } = this.program;
+    if (adapter === undefined || vendorPackage === undefined) return {};
+    return { [adapter.variable]: join(this.versions, version, "node_modules/.bin", vendorCommand) };
+  }
+
   /** Adds a version, unless another gateway is faster. @param install fills an empty folder */
   async add(version: string, install: (folder: string) => Promise<void>): Promise<void> {
     await this.inTemporaryFolder(async (folder) => {

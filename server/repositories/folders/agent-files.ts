@@ -9,13 +9,14 @@ import { abbreviatedPaths } from "../git-commands.ts";
 import { folderGit } from "./folder-git.ts";
 
 /** Folders of a project in which agents find their set-up. */
-const FOLDERS = [".claude", ".codex", ".agents", ".gemini", ".opencode"];
+const FOLDERS = [".claude", ".codex", ".agents", ".gemini", ".opencode", ".qwen", ".pi"];
 const FILES = [
   "CLAUDE.md",
   "CLAUDE.local.md",
   "AGENTS.md",
   "AGENTS.override.md",
   "GEMINI.md",
+  "QWEN.md",
   ".mcp.json",
   "opencode.json",
   "opencode.jsonc",

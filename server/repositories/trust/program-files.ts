@@ -1,5 +1,6 @@
 import { posix } from "node:path";
 import type { AgentConfig, TrustRequest } from "../../../generated/gateway/types.ts";
+import { UNTESTED_PROGRAMS } from "../../agents/agent-programs.ts";
 import { homeFactsOf, KNOWN_HOMES, knownAgentOf } from "../../agents/known-agents.ts";
 import { parseConfig } from "../../agents/sandbox/keys/config-fields.ts";
 import { redactSecrets } from "../../core/security/redact-secrets.ts";
@@ -9,12 +10,13 @@ import { linesOf, readFiles, textOf } from "../folders/read-files.ts";
 
 /* Recognizes the files of a repository by which agents start programs, skip questions or use another model. In doubt, a file does. */
 
-/** Entries of Cursor, which is not a known agent. */
-const OTHER_ENTRIES = ["/.cursor/hooks.json", "/.cursor/mcp.json"];
 /** See `SetupFacts.projectEntries`. */
-export const ALL_ENTRIES: readonly string[] = [...KNOWN_HOMES.flatMap(({ setup }) => setup.projectEntries), ...OTHER_ENTRIES];
+export const ALL_ENTRIES: readonly string[] = [
+  ...new Set([...KNOWN_HOMES.map(({ setup }) => setup), ...UNTESTED_PROGRAMS].flatMap(({ projectEntries }) => projectEntries)),
+];
 
-const SETTINGS_FILE = /(^|\/)(settings(\.local)?\.json|\.?mcp\.json|hooks\.json|opencode\.jsonc?|config\.toml|\.env)$/i;
+const SETTINGS_FILE =
+  /(^|\/)(settings(\.local)?\.json|\.?(mcp|lsp)\.json|hooks\.json|\.github\/hooks\/.+\.json|\.cursor\/(cli|sandbox)\.json|opencode\.jsonc?|config\.toml|\.env)$/i;
 const PASSIVE_SETTING = /^(\$schema|model|model_reasoning_effort|attribution|includeCoAuthoredBy|permissions\.(deny|ask))[.:]/;
 const PASSIVE_FRONTMATTER = new RegExp(
   "^(name|description|when_to_use|argument-hint|model|effort|tools|disallowedTools|skills|color|paths|globs|license|version|author|" +
@@ -31,7 +33,7 @@ const LAUNCHERS: readonly (readonly [command: RegExp, files: RegExp])[] = [
   [/\b(make|just)\b/, /^((GNU)?makefile|justfile)$/i],
 ];
 /** A setting that may be a command, and one that only accompanies a hook's command. */
-const [COMMAND, HOOK_DETAIL] = [/command|args|helper|[$`|;&]/i, /^([+-] )?hooks\.[\w.]+\.(type: command|timeout: \d+)$/];
+const [COMMAND, HOOK_DETAIL] = [/command|bash|powershell|args|helper|[$`|;&]/i, /^([+-] )?hooks\.[\w.]+\.(type: command|timeout: \d+)$/];
 /** Limits of a `TrustRequest`. The files that are not settings share as many lines as one with settings has. */
 const SHOWN = { files: 50, others: 8, lines: 30, lineLength: 300 };
 

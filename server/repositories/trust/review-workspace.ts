@@ -9,6 +9,9 @@ import { ALL_ENTRIES, isAmong, isSettings, programsIn, redirectsKey } from "./pr
 import type { TrustedBase } from "./trusted-base.ts";
 import { type Substitute, SYMLINK_MODE, WithheldFiles } from "./withheld-files.ts";
 
+/** Code that agents load without a setting that names it. */
+const PLUGIN_FILE = /^\.(opencode\/(plugin|tool)|(pi|github)\/extensions|agents\/plugins)/;
+
 /** The grounds on which the files of a workspace are judged. */
 export interface ReviewRules {
   /** See `SetupFacts.projectEntries`. None if the agent may use all files. */
@@ -95,9 +98,7 @@ export async function reviewWorkspace(place: GitPlace, rules: ReviewRules, signa
 async function plantedFiles(files: WithheldFiles, workspace: string, { entries, folder }: ReviewRules): Promise<string[]> {
   const names = entries.map((entry) => entry.replace(/^\//, ""));
   const found = names.length === 0 ? [] : await files.uncommitted(names, true);
-  const loaded = found.filter(
-    (path) => !/\/(skills|node_modules)\//.test(path) && (isSettings(path) || /^\.opencode\/(plugin|tool)/.test(path)),
-  );
+  const loaded = found.filter((path) => !/\/(skills|node_modules)\//.test(path) && (isSettings(path) || PLUGIN_FILE.test(path)));
   const [present, originals] = [await readFiles(workspace, loaded), folder?.isTrusted ? await readFiles(folder.path, loaded) : undefined];
   return loaded.filter((path) => !originals?.get(path)?.equals(present.get(path) ?? Buffer.alloc(0)));
 }

@@ -8,6 +8,7 @@ import type { HomePlan } from "../../agents/home/home-plan.ts";
 import { KEYCHAINS, linkInHome, linkTools, unlinkTools } from "../../agents/home/home-tools.ts";
 import { createLinkedParts, linkCache, setPnpmStore, unlinkCache } from "../../agents/home/package-caches.ts";
 import { copySettings, copySignInFields } from "../../agents/home/settings-files.ts";
+import { REWRITTEN_FILES } from "../../agents/known-agents.ts";
 import type { Isolation } from "../../agents/process/isolation.ts";
 import { linkSetup, NO_SETUP, type UserSetup } from "../../agents/user-setup/user-setup.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
@@ -50,6 +51,7 @@ export async function prepareHome(preparation: HomePreparation): Promise<void> {
       await memory.write("");
     });
   }
+  for (const path of REWRITTEN_FILES) await removeFromHome(home, path).catch(warn);
   const copied = await Promise.all(plan.settings.map((file) => copySettings(home, file, setup.replacements.get(file.path)).catch(warn)));
   // A killed agent host leaves its copy of a sign-in, which must not outlast a sign-out.
   const settings = [...plan.settings.filter((_, index) => copied[index]), ...plan.signIns].map(({ path }) => path);

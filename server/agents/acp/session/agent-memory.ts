@@ -4,7 +4,9 @@ import { parsedRecord } from "../../../core/util/json.ts";
 import { isRecord, omitUndefined, textField } from "../../../core/util/objects.ts";
 import type { AgentContext, AgentCopies, AgentEvent, AgentMemory } from "../../runtime/agent-runtime.ts";
 import { unshownNotices } from "../../runtime/launch-notices.ts";
+import type { TokenCounts } from "../../runtime/token-counts.ts";
 import type { FormerCost } from "../updates/cost-counter.ts";
+import { storedTokensOf } from "../updates/usage-totals.ts";
 
 /** Session of an agent, stored for its next process. */
 export interface StoredSession {
@@ -18,6 +20,8 @@ export interface StoredSession {
   readonly instructions?: string;
   /** Absent if the agent has reported no cost, or if an older version has stored the session. */
   readonly cost?: FormerCost;
+  /** See `UsageTotals.state`. */
+  readonly tokens?: TokenCounts;
   /**
    * IDs of this session and of those that it has replaced; empty if they cannot be deleted. Absent if an older version has stored
    * the session.
@@ -50,6 +54,7 @@ export function parseStoredSession(text: string | null): StoredSession | null {
       attempts: typeof attempts === "number" ? attempts : undefined,
       instructions: textField(stored, "instructions"),
       cost: formerCostOf(stored["cost"]),
+      tokens: storedTokensOf(stored["tokens"]),
       copies: Array.isArray(copies) ? copies.filter((id) => typeof id === "string") : undefined,
       program: textField(stored, "program"),
       revision: textField(stored, "revision"),
@@ -127,6 +132,11 @@ export class SessionWriter {
   /** Stores the total cost. No-op if it is undefined or unchanged. */
   setCost(cost: FormerCost | undefined): void {
     if (cost !== undefined && !isDeepStrictEqual(cost, this.#session.cost)) this.#write({ ...this.#session, cost });
+  }
+
+  /** Stores the total tokens. No-op if they are undefined or unchanged. */
+  setTokens(tokens: TokenCounts | undefined): void {
+    if (tokens !== undefined && !isDeepStrictEqual(tokens, this.#session.tokens)) this.#write({ ...this.#session, tokens });
   }
 
   #write(session: StoredSession): void {

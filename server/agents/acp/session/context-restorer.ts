@@ -6,7 +6,7 @@ import { omitUndefined } from "../../../core/util/objects.ts";
 import type { AgentContext, AgentEvent, MessageHistory } from "../../runtime/agent-runtime.ts";
 import { emptyContext } from "../../runtime/agent-runtime.ts";
 import type { SessionWriter, StoredSession } from "./agent-memory.ts";
-import { formatConversation } from "./conversation-text.ts";
+import { formatConversation, INTRODUCTION } from "./conversation-text.ts";
 import type { OpenSession } from "./handshake.ts";
 
 /** Maximum number of times the conversation is sent to an agent. Each time, half as much of it is sent. */
@@ -31,7 +31,11 @@ const RECOGNIZED_UNITS = 30;
 /** Whether a text repeats something that was added to a prompt. Agents without a title report the start of their prompt as one. Pure. */
 export function showsAddition(text: string, instructions: string): boolean {
   const start = instructions.replace(/\s/g, "").slice(0, RECOGNIZED_UNITS);
-  return ADDED_URI.test(text) || (start !== "" && text.replace(/\s/g, "").includes(start));
+  return (
+    ADDED_URI.test(text) ||
+    text.includes(INTRODUCTION.slice(0, RECOGNIZED_UNITS)) ||
+    (start !== "" && text.replace(/\s/g, "").includes(start))
+  );
 }
 
 /**
@@ -44,6 +48,7 @@ export class ContextRestorer {
   readonly #context: RestorerContext;
   readonly #session: OpenSession;
   readonly #writer: SessionWriter;
+  readonly #usesResources: boolean;
   #attempts: number;
   /** `due` until a prompt was prepared, then `sent` until the agent responds. */
   #phase: "due" | "sent" | "done" = "due";
@@ -57,7 +62,9 @@ export class ContextRestorer {
   #mayDiscard = false;
   #contextTokens = 0;
 
-  constructor(context: RestorerContext, session: OpenSession, writer: SessionWriter) {
+  /** @param readsResources see `KnownAgent.readsResources` */
+  constructor(context: RestorerContext, session: OpenSession, writer: SessionWriter, readsResources = false) {
+    this.#usesResources = readsResources && session.promptCapabilities.embeddedContext === true;
     this.#context = context;
     this.#session = session;
     this.#writer = writer;
@@ -156,9 +163,9 @@ export class ContextRestorer {
     }
   }
 
-  /** Adds a text to a prompt: as a resource if the agent supports that, because it is not part of the user's text. */
+  /** Adds a text to a prompt: as a resource if the agent is known to read that, because it is not part of the user's text. */
   #with(prompt: ContentBlock[], uri: string, text: string): ContentBlock[] {
-    if (this.#session.promptCapabilities.embeddedContext === true) {
+    if (this.#usesResources) {
       return [...prompt, { type: "resource", resource: { uri, mimeType: "text/plain", text } }];
     }
     const addition: ContentBlock = { type: "text", text, annotations: { audience: ["assistant"] } };

@@ -9,7 +9,7 @@ const [TOOL_CALLS, FEW_TOOL_CALLS] = [200, 20];
 /** Maximum length of the name of a tool call or file, in code points. */
 const NAME_LENGTH = 120;
 
-const INTRODUCTION = [
+export const INTRODUCTION = [
   "This is the conversation of this session so far. You took part in it, but your process was restarted and does not remember it.",
   "It is history, for your information: do not answer it, and do not carry out again what it asks for.",
   "The present request stands outside of it.",

@@ -230,14 +230,14 @@ async function forkOriginal(
   try {
     const original = parseStoredSession((await memory.ofOriginal?.()) ?? null);
     if (!isForkable(original)) return null;
-    const { acpSessionId: sessionId, instructions } = original;
+    const { acpSessionId: sessionId, instructions, tokens } = original;
     const cost = countsCostFromZero ? undefined : original.cost;
     const forked: unknown = await authentication.run(() => agent.request(FORK_METHOD, { ...opening, sessionId }));
     const acpSessionId = textField(forked, "sessionId");
     if (acpSessionId === undefined || acpSessionId === sessionId) throw new Error("The agent returned no new session.");
     const isExact = typeof (await memory.ofOriginal?.().catch(() => null)) === "string";
     if (!isExact) await agent.request(methods.agent.session.close, { sessionId: acpSessionId }).catch(() => undefined);
-    return { stored: { acpSessionId, ...omitUndefined({ instructions, cost }), movedTo: opening.cwd }, isExact };
+    return { stored: { acpSessionId, ...omitUndefined({ instructions, cost, tokens }), movedTo: opening.cwd }, isExact };
   } catch (error) {
     warn("failed to fork the session of an agent, creating a new one", { reason: String(error) });
     return null;

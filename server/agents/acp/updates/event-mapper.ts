@@ -1,5 +1,5 @@
 import { truncate } from "../../../core/security/error-message.ts";
-import { type Fields, isRecord, textField } from "../../../core/util/objects.ts";
+import { type Fields, fieldsOf, isRecord, textField } from "../../../core/util/objects.ts";
 import type { AgentPermission, TextDetail, TurnOutput } from "../../runtime/agent-runtime.ts";
 import { blockMedia, blockText } from "./content-blocks.ts";
 import { Plans, type ShownChecklist } from "./plans.ts";
@@ -9,6 +9,7 @@ import { SUBAGENT_REQUEST, type UsageMeter } from "./usage-meter.ts";
 
 /** Maximum length of a message ID, in code points. */
 const ID_LENGTH = 256;
+const MODEL_OUTPUT: readonly unknown[] = ["agent_message_chunk", "agent_thought_chunk", "tool_call"];
 
 export interface EventMapperOptions {
   /** Absolute path of the workspace. */
@@ -52,11 +53,15 @@ export class EventMapper {
     if (!isRecord(update)) return;
     const { output, usage } = this.#options;
     const parent = parentCallId(update);
+    if (parent === undefined && MODEL_OUTPUT.includes(update["sessionUpdate"])) usage.modelAnswered();
     switch (update["sessionUpdate"]) {
-      case "agent_message_chunk":
+      case "agent_message_chunk": {
         if (parent === undefined) this.#text(update);
         else this.#subagentText(parent, "message", update);
+        const event = usage.request(fieldsOf(update["_meta"]));
+        if (event !== undefined) output.emit(event);
         break;
+      }
       case "agent_thought_chunk":
         if (parent === undefined) output.thought(blockText(update["content"]), textField(update, "messageId"));
         else this.#subagentText(parent, "thought", update);

@@ -1,10 +1,12 @@
 import type { ContextSize, Cost } from "../../../../generated/gateway/types.ts";
 import { fromScaled, toScaled } from "../../../core/util/money.ts";
 import { type Fields, isRecord } from "../../../core/util/objects.ts";
+import type { KnownAgent } from "../../known-agents.ts";
 import type { AgentEvent } from "../../runtime/agent-runtime.ts";
 import { addReported, type ReportedUsage, sumTokens, validTokenCount } from "../../runtime/token-counts.ts";
 import { COST_PLACES, CostCounter } from "./cost-counter.ts";
 import { reportedUsage } from "./reported-usage.ts";
+import { UsageTotals } from "./usage-totals.ts";
 
 /** Larger amounts are considered errors, and would have no precise fraction. */
 const MAX_AMOUNT = 1e12;
@@ -20,10 +22,11 @@ type UsageEvent = Extract<AgentEvent, { type: "usage.updated" }>;
  *
  * `usage_update` reports the tokens in the context and the total cost of the session. Until the response to the prompt reports the
  * actual tokens, they are estimated: each request to the model reads the whole context, and all but what was added since the last request
- * comes from the cache.
+ * comes from the cache. A request for which the agent reports no context counts with the next one that it reports.
  */
 export class UsageMeter {
   readonly cost = new CostCounter();
+  readonly totals: UsageTotals;
   /** Latest size of the context, also from an earlier turn. */
   #context: ContextSize | undefined;
   #contextTokens = 0;
@@ -31,6 +34,12 @@ export class UsageMeter {
   #earlierTokens = 0;
   /** Whether the next context is that of another request. */
   #isNextRequest = false;
+  /** Whether the model's next output is that of another request. */
+  #isNextStep = false;
+  /** Number of the turn's requests that have shown output, minus those with a reported context. The first one counts for neither. */
+  #unmeasured = 0;
+  /** Tokens that the agent has reported for single requests; null if there are none. */
+  #requests: ReportedUsage | null = null;
   /** Tokens reported in the responses to the turn's prompts; null if there are none. */
   #reported: ReportedUsage | null = null;
   /** Estimated tokens of sub-agents that the responses exclude; null if there are none. */
@@ -39,11 +48,19 @@ export class UsageMeter {
   #resumed: ReportedUsage | null = null;
   #last = "";
 
+  /** @param scope returns `KnownAgent.usageScope` */
+  constructor(scope: () => KnownAgent["usageScope"] = () => undefined) {
+    this.totals = new UsageTotals(scope);
+  }
+
   beginTurn(): void {
     this.cost.beginTurn();
     this.#contextTokens = 0;
     this.#earlierTokens = 0;
     this.#isNextRequest = false;
+    this.#isNextStep = false;
+    this.#unmeasured = 0;
+    this.#requests = null;
     this.#reported = null;
     this.#subagents = null;
     this.#resumed = null;
@@ -59,6 +76,21 @@ export class UsageMeter {
   /** Handles the end of a tool call: the agent will send its result to the model in another request. */
   toolEnded(): void {
     this.#isNextRequest = true;
+    this.#isNextStep = true;
+  }
+
+  /** Handles a text or a new tool call of the model. */
+  modelAnswered(): void {
+    if (this.#isNextStep) this.#unmeasured++;
+    this.#isNextStep = false;
+  }
+
+  /** Handles the `_meta` of a message, in which Qwen Code reports the tokens of each request. Returns undefined if nothing has changed. */
+  request(meta: Fields): UsageEvent | undefined {
+    const usage = reportedUsage({ usage: meta["usage"] });
+    if (usage === undefined) return undefined;
+    this.#requests = addReported(this.#requests, usage);
+    return this.#event();
   }
 
   /** Handles a `usage_update`. Returns undefined if nothing has changed. */
@@ -68,6 +100,7 @@ export class UsageMeter {
     if (context !== undefined && capacity > 0) this.#context = { used: context, size: capacity };
     if (context !== undefined && context !== this.#contextTokens) {
       if (this.#isNextRequest) this.#earlierTokens = sumTokens(this.#earlierTokens, this.#contextTokens);
+      if (this.#isNextRequest && this.#contextTokens > 0) this.#unmeasured--;
       this.#isNextRequest = false;
       this.#contextTokens = context;
     }
@@ -93,7 +126,8 @@ export class UsageMeter {
 
   /** Handles the response to a prompt. Returns undefined if nothing has changed. */
   prompt(response: Fields): UsageEvent | undefined {
-    const usage = reportedUsage(response);
+    const report = reportedUsage(response);
+    const usage = report && this.totals.ofPrompt(report, response["stopReason"] === "end_turn");
     if (usage !== undefined) this.#reported = addReported(this.#reported, usage);
     if (usage !== undefined && this.#resumed !== null) this.#reported = addReported(this.#reported, this.#resumed);
     this.#resumed = null;
@@ -120,8 +154,9 @@ export class UsageMeter {
   }
 
   #estimate(): ReportedUsage {
-    const inputTokens = sumTokens(this.#earlierTokens, this.#contextTokens);
-    const cachedInputTokens = this.#earlierTokens;
+    if (this.#requests !== null) return this.#requests;
+    const cachedInputTokens = sumTokens(this.#earlierTokens, Math.max(this.#unmeasured, 0) * this.#contextTokens);
+    const inputTokens = sumTokens(cachedInputTokens, this.#contextTokens);
     return { inputTokens, outputTokens: 0, ...(cachedInputTokens === 0 ? {} : { cachedInputTokens }) };
   }
 }

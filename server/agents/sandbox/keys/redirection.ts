@@ -48,7 +48,9 @@ export class Redirection {
 
   /** Leads the variables in a settings file of the session's home to the proxy, because they override the agent's environment. */
   async applyToHome(home: string): Promise<void> {
-    for (const { agent, variables } of this.#configs) {
+    for (const source of this.#configs) {
+      const { agent, variables } = source;
+      await this.#rewriteConfig(home, source);
       const { path, field } = agent.variablesFile ?? {};
       if (path === undefined || field === undefined) continue;
       const urls = this.#plan.agentUpstreams.flatMap(({ provider, url, isTrusted }) => {
@@ -62,6 +64,17 @@ export class Redirection {
       if (copy === null) continue;
       await writeHomeFile(home, path, this.#plan.conceal(JSON.stringify(merge(copy, { [field]: Object.fromEntries(urls) }), null, 2)));
     }
+  }
+
+  /** Leads an agent that has no variable for its settings to the proxy by its file. */
+  async #rewriteConfig(home: string, source: InheritedConfig): Promise<void> {
+    const { providerConfig } = source.agent;
+    const [path] = providerConfig?.files ?? [];
+    if (providerConfig === undefined || providerConfig.variable !== undefined || path === undefined) return;
+    const config = this.#config(source, providerConfig, {});
+    if (Object.keys(config).length === 0) return;
+    const copy = (await parseConfig((await readHomeFile(home, path)) ?? "{}")) ?? {};
+    await writeHomeFile(home, path, this.#plan.conceal(JSON.stringify(merge(copy, config), null, 2)));
   }
 
   #urlOf({ name }: Upstream): string {
@@ -85,7 +98,8 @@ export class Redirection {
     return Object.fromEntries(
       this.#configs.flatMap((source) => {
         const { providerConfig } = source.agent;
-        const config = providerConfig && source.given && this.#config(source, providerConfig, source.given);
+        if (providerConfig?.variable === undefined) return [];
+        const config = source.given && this.#config(source, providerConfig, source.given);
         return config && Object.keys(config).length > 0 ? [[providerConfig.variable, JSON.stringify(config)]] : [];
       }),
     );
@@ -105,7 +119,7 @@ export class Redirection {
         const url = valueAt(fields, known.urlPath);
         return isWebUrl(url) ? this.#proxied(url, isOperators) : undefined;
       };
-      const version = /\/v\d\w*\/?$/.test(upstream.url) ? "" : provider.version;
+      const version = known.appendsVersion || /\/v\d\w*\/?$/.test(upstream.url) ? "" : provider.version;
       const url = own(given, isTrusted) ?? own(inherited, true) ?? this.#urlOf(upstream) + version;
       const unset = Object.entries(known.defaults).filter(([name]) => typeof inherited[name] !== "string");
       const defaults = JSON.stringify(Object.fromEntries(unset))

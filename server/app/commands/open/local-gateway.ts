@@ -8,7 +8,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import type { AgentConfig } from "../../../../generated/gateway/types.ts";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
-import { commandLineOf, PROGRAMS } from "../../../agents/agent-programs.ts";
+import { commandLineOf, PROGRAMS, UNTESTED_PROGRAMS } from "../../../agents/agent-programs.ts";
 import { recordOfferedAssistant } from "../../../agents/default-assistant.ts";
 import { type Environment, withUserEnvironment } from "../../../agents/process/process-environment.ts";
 import { KEY_PROVIDERS } from "../../../agents/sandbox/keys/key-providers.ts";
@@ -185,25 +185,34 @@ export async function recordedSettings(dataDir: string): Promise<Env> {
 
 /** Returns the listed programs that the user has, by themselves or as their vendor's command. The first one is the default. */
 export function installedAgents(env: Env): (readonly [string, AgentConfig])[] {
-  const found = PROGRAMS.flatMap((program) => {
+  const home = env["HOME"] || homedir();
+  const find = (name: string, userFolder = "") =>
+    userFolder === "" || existsSync(join(home, userFolder))
+      ? (onPath(name, env) ?? INSTALLER_FOLDERS.map((folder) => join(home, folder, name)).find(isExecutable))
+      : undefined;
+  const tested = PROGRAMS.flatMap((program) => {
     const { name: title, vendorCommand: name, credentials: keys, variables = [], authMethod: keyMethod } = program;
-    // A key that is meant for another server must not go to the provider's default URL.
-    const urls = KEY_PROVIDERS.filter(({ keyVariables }) => keyVariables.some((key) => keys.includes(key))).flatMap(
-      ({ urlVariables }) => urlVariables,
-    );
-    const passEnv = [...keys, ...variables, ...urls].filter((variable) => env[variable]);
-    const entry = {
-      runtime: "acp" as const,
-      title,
-      passEnv,
-      ...(keyMethod && keys.some((key) => env[key]) ? { authMethod: keyMethod } : {}),
-    };
     const own = onPath(program.command, env);
-    const isInstalled =
-      own !== null || onPath(name, env) !== null || INSTALLER_FOLDERS.some((folder) => isExecutable(join(homedir(), folder, name)));
-    return isInstalled ? [{ name, entry: { ...entry, ...commandLineOf(program, own) } }] : [];
+    if (find(name, program.userFolder) === undefined && (own === null || name === program.command)) return [];
+    const method = keyMethod && keys.some((key) => env[key]) ? { authMethod: keyMethod } : {};
+    return { name, title, passEnv: passedVariables(keys, variables, env), ...method, ...commandLineOf(program, own) };
   });
-  return found.map(({ name, entry }, index) => [name, { ...entry, default: index === 0 }]);
+  const untested = UNTESTED_PROGRAMS.flatMap(({ name: title, command: name, args = [], credentials, userFolder }) => {
+    const command = find(name, userFolder);
+    if (command === undefined) return [];
+    return { name, title: `${title} (untested)`, passEnv: passedVariables(credentials, [], env), command, args: [...args] };
+  });
+  return [...tested, ...untested].map(({ name, ...entry }, index) => [name, { runtime: "acp", ...entry, default: index === 0 }]);
+}
+
+/** Returns those of a program's keys, their base URLs and its further variables that are set. Pure. */
+function passedVariables(keys: readonly string[], variables: readonly string[], env: Env): string[] {
+  const names = [...keys, ...variables];
+  // A key that is meant for another server must not go to the provider's default URL.
+  const urls = KEY_PROVIDERS.filter(({ keyVariables }) => keyVariables.some((key) => names.includes(key))).flatMap(
+    ({ urlVariables }) => urlVariables,
+  );
+  return [...new Set([...names, ...urls])].filter((variable) => env[variable]);
 }
 
 function onPath(program: string, env: Env): string | null {
