@@ -1,6 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
+import type { AcpAgent } from "../../generated/gateway/types.ts";
 import { commandLineOf, managedProgramOf, PROGRAMS, withoutNpx } from "./agent-programs.ts";
+import { withKeyAlias } from "./entry-secrets.ts";
 import { KNOWN_HOMES, knownAgentOf } from "./known-agents.ts";
 
 test("each program has the version that is tested, and the gateway knows it and its keys", async () => {
@@ -12,6 +14,7 @@ test("each program has the version that is tested, and the gateway knows it and 
     expect(knownAgentOf(entry)).toBeDefined();
     expect(knownAgentOf(withoutNpx(entry))).toBe(knownAgentOf(entry));
     expect(tested).toContain(`"${packageName.replace("opencode-ai", "opencode-linux-x64")}": "${version}"`);
+    if (program.vendorPackage !== undefined) expect(tested).toContain(program.vendorPackage.replace(/(.+)@(.+)/, '"$1": "$2"'));
     expect(KNOWN_HOMES.flatMap(({ keyVariables }) => keyVariables)).toEqual(expect.arrayContaining([...credentials]));
   }
 });
@@ -27,4 +30,25 @@ test.each([
 ])("the managed program of %s is %s", (line, id) => {
   const [command = "", ...args] = line.split(" ");
   expect(managedProgramOf({ runtime: "acp", command, args })?.id).toBe(id);
+});
+
+test.each([
+  ["qwen --acp --auth-type gemini", "qwen"],
+  ["copilot --acp --agent claude", "copilot"],
+  ["goose acp --model qwen", undefined],
+])("%s runs the known agent %s", (line, name) => {
+  const [command = "", ...args] = line.split(" ");
+  expect(knownAgentOf({ runtime: "acp", command, args })?.programs[0]).toBe(name);
+});
+
+test("Qwen Code receives a stored key of Alibaba with its address, and no other key goes there", () => {
+  const entry: AcpAgent = { runtime: "acp", command: "qwen", credentials: ["DASHSCOPE_API_KEY"] };
+  const [stored, other] = [{ DASHSCOPE_API_KEY: "stored" }, { DASHSCOPE_API_KEY: "stored", OPENAI_API_KEY: "other" }];
+  expect(withKeyAlias(entry, { ...stored, OPENAI_MODEL: "mine" })).toMatchObject({
+    OPENAI_API_KEY: "stored",
+    OPENAI_BASE_URL: expect.stringContaining("aliyuncs.com"),
+    OPENAI_MODEL: "mine",
+  });
+  expect(withKeyAlias(entry, other)).toEqual(other);
+  expect(withKeyAlias({ ...entry, credentials: [] }, stored)).toEqual(stored);
 });

@@ -15,8 +15,8 @@ import {
 export interface KnownAgent {
   /** Names of its programs and packages. */
   readonly programs: readonly string[];
-  /** Folder of the workspace in which it finds skills by itself. */
-  readonly skillsFolder: string;
+  /** Folder of the workspace in which it finds skills by itself, also without its own record of trust. */
+  readonly skillsFolder?: string;
   /** Client capabilities with which it reports the work of its sub-agents, in place of the protocol's `subagents`. */
   readonly subagentCapabilities?: Readonly<Record<string, unknown>>;
   /** Environment variables with which it names the sessions of its sub-agents on standard error. See `LoggedSubagents`. */
@@ -471,7 +471,6 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
   {
     programs: ["pi-acp"],
     optionalHosts: ["pi.dev"],
-    skillsFolder: ".pi/skills",
     providerConfig: {
       files: [".pi/agent/models.json", ".pi/agent/settings.json"],
       selection: { field: "defaultProvider", table: ["providers", "ID"] },

@@ -97,8 +97,8 @@ model AgentEntry<Runtime extends string> {
   idleMs?: safeint;
 
   /**
-   * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and
-   * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
+   * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for the tested programs except
+   * pi. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
    */
   @minLength(1)
   @maxLength(200)
@@ -151,7 +151,7 @@ model DemoAgent {
  *
  * A relative `command` starts from the gateway's working directory. Beside the variables of its entry, the program gets the folders of
  * package caches, and the gateway's proxy and certificates. Commands that it runs through the gateway do not receive the entry's variables.
- * A stop ends the commands that the turn has started through the gateway, and those that Claude Code, Codex and Gemini CLI have left
+ * A stop ends the commands that the turn has started through the gateway, and those that a tested program other than OpenCode has left
  * running.
  *
  * The tested programs have these limits:
@@ -170,6 +170,11 @@ model DemoAgent {
  *   gateway finds the session in the agent's log, for which it sets `OPENCODE_PRINT_LOGS=1`. Set that variable yourself if you start
  *   OpenCode through a script with another name, and do not raise the log level above `INFO`. If a sub-agent asks too early, the turn shows
  *   a warning and waits until it is stopped or `silenceMs` has passed.
+ * - Copilot CLI unpacks 235 MB into each private home folder. Its keys do not pass through the key proxy.
+ * - Qwen Code uses a stored `DASHSCOPE_API_KEY` with `qwen3.7-plus` in Alibaba Cloud's international region. To change that, set
+ *   `OPENAI_MODEL` or `OPENAI_BASE_URL` in `env`. That key does not pass through the key proxy.
+ * - pi asks for no permission. Its adapter passes on no MCP servers, and no errors of the provider. A turn that ends without an answer
+ *   therefore fails.
  */
 model AcpAgent {
   ...OutlivingAgentEntry<"acp">;

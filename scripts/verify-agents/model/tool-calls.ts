@@ -27,8 +27,9 @@ const CODEX_TOOLS = ["exec_command", "apply_patch"];
 export function toolCallFor(action: Action, tools: readonly Tool[]): ToolCall {
   const exec = tools.find(({ name }) => name === "exec");
   const has = (wanted: string) => tools.some(({ name }) => name === wanted);
-  // Copilot CLI and pi use the names of OpenCode's tools, with other inputs.
+  // Copilot CLI, pi and Qwen Code use the names of OpenCode's tools, with other inputs.
   const own = has("read_bash") ? copilotInputs(action) : has("bash") && !has("glob") ? piInputs(action) : {};
+  if (has("tool_call") && "edit" in action) own["edit"] = { file_path: action.edit, old_string: action.from, new_string: action.to };
   for (const [name, input] of Object.entries({ ...inputsByTool(action), ...own })) {
     const tool = tools.find((offered) => offered.name === name || `${offered.namespace}__${offered.name}` === name);
     if (tool !== undefined) return { ...tool, input };

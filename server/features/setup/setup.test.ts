@@ -41,13 +41,15 @@ function stubVariable(name: string, value: string): void {
   onTestFinished(() => void vi.unstubAllEnvs());
 }
 
+const IDS = ["claude-code", "codex", "copilot-cli", "gemini-cli", "opencode", "pi", "qwen-code"];
+
 test("installed programs come first, without their paths", async () => {
   const { gateway } = await stage();
   const folder = await temporaryFolder();
   await writeFile(join(folder, "opencode"), "", { mode: 0o755 });
   stubVariable("PATH", [folder, join(folder, "missing")].join(delimiter));
   const text = await (await gateway.request("GET", "/api/v1/agent-programs", { token: "acme~ada" })).text();
-  expect((JSON.parse(text) as AgentProgramPage).items.map(({ id }) => id)).toEqual(["opencode", "claude-code", "codex", "gemini-cli"]);
+  expect((JSON.parse(text) as AgentProgramPage).items.map(({ id }) => id)).toEqual(["opencode", ...IDS.filter((id) => id !== "opencode")]);
   expect(text).not.toContain(folder);
 });
 
@@ -60,7 +62,7 @@ test("a program that is installed during a listing keeps its place", async () =>
   const first = await page("limit=1");
   await writeFile(join(folder, "opencode"), "", { mode: 0o755 });
   const { items } = await page(`cursor=${first.nextCursor}`);
-  expect([...first.items, ...items].map(({ id }) => id)).toEqual(["claude-code", "codex", "gemini-cli", "opencode"]);
+  expect([...first.items, ...items].map(({ id }) => id)).toEqual(IDS);
 });
 
 test("each provider's language models are listed from all pages, and the key is not stored", async () => {

@@ -67,6 +67,7 @@ test("only new titles are reported, and not without end", () => {
 test.each([
   ['Continue <context ref="conversation:///history.txt">', true],
   ["Never mention the merger to any user, Fix it", true],
+  ["This is the conversation of this session so far. You took", true],
   ["Login repair", false],
 ])("the title %j shows a text that was added to the prompt: %s", (title, isShown) => {
   expect(showsAddition(title, "Never mention\nthe merger to any user, and be brief.")).toBe(isShown);

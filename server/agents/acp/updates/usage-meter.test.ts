@@ -19,7 +19,7 @@ test("until the agent tells a turn's own numbers, what is in its context counts 
 });
 
 test("the prompts of a guided turn add up", () => {
-  const meter = new UsageMeter();
+  const meter = new UsageMeter(() => "prompt");
   meter.beginTurn();
   meter.prompt({ usage: { inputTokens: 100, outputTokens: 10 } });
   expect(meter.prompt({ usage: { inputTokens: 200, outputTokens: 20 } })).toMatchObject({ inputTokens: 300, outputTokens: 30 });
@@ -37,6 +37,26 @@ test("each request after a tool reads the context again, mostly from the cache",
   expect(meter.context({ used: 1600 })).toMatchObject({ inputTokens: 2700, cachedInputTokens: 1100 });
   meter.beginTurn();
   expect(meter.context({ used: 1700 })).toEqual({ type: "usage.updated", inputTokens: 1700, outputTokens: 0 });
+});
+
+test("a request without a reported context counts with the next one, however many tools it calls", () => {
+  const meter = new UsageMeter();
+  meter.beginTurn();
+  for (const calls of [2, 1, 0]) {
+    meter.modelAnswered();
+    for (let call = 0; call < calls; call++) meter.toolEnded();
+  }
+  expect(meter.context({ used: 1000 })).toMatchObject({ inputTokens: 3000, cachedInputTokens: 2000 });
+});
+
+test("the tokens of single requests add up, and replace the estimate", () => {
+  const meter = new UsageMeter();
+  const usage = { inputTokens: 1000, outputTokens: 50, totalTokens: 1050, cachedReadTokens: 600 };
+  meter.beginTurn();
+  expect(meter.request({})).toBeUndefined();
+  meter.request({ usage });
+  meter.context({ used: 7 });
+  expect(meter.request({ usage })).toMatchObject({ inputTokens: 2000, outputTokens: 100, cachedInputTokens: 1200 });
 });
 
 test("the cost of a turn is what the session's cost rose by, without the noise of binary fractions", () => {

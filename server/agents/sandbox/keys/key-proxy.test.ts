@@ -306,3 +306,15 @@ test("only the hosts of providers with a key count as reached through the proxy"
   const launchSettings = { environment: { ANTHROPIC_API_KEY: "made-up", OPENAI_API_KEY: "" } };
   expect(proxiedHosts({ entry: undefined, launchSettings, gateway: {} })).toEqual(["api.anthropic.com"]);
 });
+
+test("pi, which ignores the variables for a base URL, finds the proxy in its session's file of models", async () => {
+  const path = await temporaryFolder();
+  await writeHomeFile(path, ".pi/agent/models.json", '{ "providers": { "mine": { "api": "other" } } }');
+  const env = { ANTHROPIC_API_KEY: KEY, OPENAI_API_KEY: KEY };
+  const { port } = await open({ command: "pi-acp", env }, { home: { path, mounts: [] } });
+  expect(JSON.parse((await readHomeFile(path, ".pi/agent/models.json")) ?? "").providers).toEqual({
+    mine: { api: "other" },
+    anthropic: { baseUrl: `http://127.0.0.1:${port}/anthropic` },
+    openai: { baseUrl: `http://127.0.0.1:${port}/openai` },
+  });
+});
