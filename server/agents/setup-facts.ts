@@ -32,7 +32,7 @@ export interface SetupFacts {
 
 const below = (folder: string, paths: readonly string[]) => paths.map((path) => `${folder}/${path}`);
 
-export const CLAUDE_SETUP: SetupFacts = {
+export const CLAUDE_SETUP: SetupFacts & { readonly managed: string } = {
   folders: below(".claude", [
     "hooks",
     "skills",

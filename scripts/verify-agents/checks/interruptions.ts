@@ -63,7 +63,7 @@ export const INTERRUPTION_CHECKS: Checks = {
 
   async "stop after guidance ends the command"(session) {
     // An agent may leave its command in the background when guidance arrives, and continue with the next step.
-    const turn = await beginHeldCommand(session, [HELD, { run: "sleep 60" }]);
+    const turn = await beginHeldCommand(session, [HELD, { run: "sh -c 'sleep 60'" }]);
     await session.joined.steer("Also use PAPAYA");
     await sleep(REACTION_MS);
     await session.joined.stop();

@@ -80,8 +80,9 @@ function otherModel(settings: Settings): string | undefined {
   return option?.choices?.findLast(({ value }) => value !== option.value)?.value;
 }
 
+/** The modes of pi are levels of thinking, so it gets the lowest one. */
 function readOnlyMode({ modes }: Settings): string {
-  return modes?.available.map(({ modeId }) => modeId).find((id) => /plan|read-only/.test(id)) ?? "plan";
+  return modes?.available.map(({ modeId }) => modeId).find((id) => /plan|read-only|^low$/.test(id)) ?? "plan";
 }
 
 /** Does nothing if the agent offers no models. */

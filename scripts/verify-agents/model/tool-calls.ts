@@ -29,12 +29,11 @@ export function toolCallFor(action: Action, tools: readonly Tool[]): ToolCall {
   const has = (wanted: string) => tools.some(({ name }) => name === wanted);
   // Copilot CLI, pi and Qwen Code use the names of OpenCode's tools, with other inputs.
   const own = has("read_bash") ? copilotInputs(action) : has("bash") && !has("glob") ? piInputs(action) : {};
-  if (has("tool_call") && "edit" in action) own["edit"] = { file_path: action.edit, old_string: action.from, new_string: action.to };
+  if (has("run_shell_command") && "edit" in action)
+    own["edit"] = { file_path: action.edit, old_string: action.from, new_string: action.to };
   for (const [name, input] of Object.entries({ ...inputsByTool(action), ...own })) {
     const tool = tools.find((offered) => offered.name === name || `${offered.namespace}__${offered.name}` === name);
     if (tool !== undefined) return { ...tool, input };
-    // Qwen Code offers further tools only through this one.
-    if (has("tool_call") && (name === "agent" || name.startsWith("mcp__"))) return { name: "tool_call", input: { name, arguments: input } };
     // Claude Code names the tools of MCP servers in a message, and offers their schemas only through a search.
     if ((name.startsWith("mcp__") || name === "ExitPlanMode") && tools.some((offered) => offered.name === "ToolSearch"))
       return { name, input };

@@ -15,10 +15,16 @@ export interface AgentSetup {
   readonly askingMode?: string;
 }
 
-const qwenModel = (id: string) => ({ id, envKey: "OPENAI_API_KEY", generationConfig: { modalities: { image: true } } });
-/** Without its memory, whose requests would take the steps of a script. */
+const qwenModel = (id: string) => ({
+  id,
+  envKey: "OPENAI_API_KEY",
+  generationConfig: { contextWindowSize: 128_000, modalities: { image: true } },
+});
+/** Without its memory and its suggestions, whose requests would take the steps of a script, and with all tools on offer. */
 export const QWEN_SETTINGS = {
   memory: { enableManagedAutoMemory: false, enableManagedAutoDream: false },
+  ui: { enableFollowupSuggestions: false },
+  tools: { toolSearch: { enabled: false } },
   modelProviders: { openai: ["small", "large"].map(qwenModel) },
 };
 

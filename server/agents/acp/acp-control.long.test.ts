@@ -126,13 +126,13 @@ test.each(["permission", "ask"])("cancelling while the agent waits for %s withdr
   expect(JSON.parse(output.saidText)).toEqual(deed === "permission" ? { outcome: "cancelled" } : { action: "cancel" });
 });
 
-test("guidance interrupts the prompt and becomes the next one, within the same turn", async () => {
-  const { instance, output, outcome } = await begin("work");
-  await output.until(() => output.saidText === "working");
+test("guidance waits for the tool call of an unknown agent, and then becomes the next prompt of the same turn", async () => {
+  const { instance, output, outcome } = await begin("toil");
+  await output.until(() => output.saidText === "toiling");
   instance.steer("say something else");
   expect(await outcome).toEqual(END);
-  expect(output.saidText).toBe("working stoppingsomethingelse");
-  expect(output.of("tool_error")).toMatchObject([{ toolCallId: "work-1" }]);
+  expect(output.saidText).toBe("toiling stoppingsomethingelse");
+  expect(output.of("tool_error")).toEqual([]);
 });
 
 test("guidance while the agent waits for a person withdraws the question", async () => {
@@ -156,8 +156,8 @@ test("guidance that comes before the agent has the prompt goes with it", async (
 });
 
 test("a guided turn can still be cancelled", async () => {
-  const { instance, output, outcome } = await begin("work");
-  await output.until(() => output.saidText === "working");
+  const { instance, output, outcome } = await begin("toil");
+  await output.until(() => output.saidText === "toiling");
   instance.steer("work 2");
   await output.until(() => output.saidText.endsWith("working2"));
   instance.cancel();

@@ -85,7 +85,7 @@ test("whoever just types the next message is not rejected, and does not wait for
 
 test("a turn that the agent has started can be guided and stopped", async () => {
   const { client, ask, events, unprompted } = await stage();
-  const { turnId } = await unprompted("work");
+  const { turnId } = await unprompted("toil");
   await client.next("text_delta", (event) => event.turnId === turnId);
   await ask({ type: "steer", content: "work harder" });
   await client.next("text_delta", (event) => event.turnId === turnId && event.text.includes("harder"));

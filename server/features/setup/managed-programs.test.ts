@@ -66,6 +66,15 @@ test("concurrent sessions share one installation, also with a second gateway, an
   expect(await readdir(join(versions, CODEX.version, "node_modules"))).not.toContain(".package-lock.json");
 });
 
+test("pi is installed with its adapter, which receives its path, also through npx in an image", async () => {
+  const pi = PROGRAMS.find(({ id }) => id === "pi") as Program;
+  const { start, calls, layout } = await stage(commandLineOf(pi, null));
+  const path = join(new ProgramFolder(layout, pi).versions, pi.version, "node_modules/.bin/pi");
+  expect((await start()).environment).toEqual({ PI_ACP_PI_COMMAND: path });
+  expect(await calls()).toEqual([`pi-acp@${pi.version} ${pi.vendorPackage}`]);
+  expect((await start({}, "command")).program).toEqual(["npx", "-y", `--package=${pi.vendorPackage}`, "--package=pi-acp", "pi-acp"]);
+});
+
 test("a failed or incomplete installation says why and leaves nothing, and the next start tries again", async () => {
   const { start, versions, layout, wordsOf } = await stage();
   const reasons = {

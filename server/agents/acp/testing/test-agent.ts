@@ -279,6 +279,16 @@ const DEEDS: Readonly<Record<string, (scene: Scene) => Promise<PromptResponse>>>
     await say(" stopping");
     return CANCELLED;
   },
+  /** Like `work`, but its tool call completes after 200 ms, unless the prompt is cancelled. */
+  async toil({ cancelled, say, update }) {
+    await update({ sessionUpdate: "tool_call", toolCallId: "toil-1", title: "Toil", status: "in_progress" });
+    await say("toiling");
+    await delay(200);
+    await update({ sessionUpdate: "tool_call_update", toolCallId: "toil-1", status: cancelled.aborted ? "failed" : "completed" });
+    await aborted(cancelled);
+    await say(" stopping");
+    return CANCELLED;
+  },
   /** Responds to a cancelled prompt with an error, as some agents do. */
   async grumble({ cancelled, say }) {
     await say("working");

@@ -8,9 +8,9 @@ import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 /** Installs a package with the commands of the adapters, which run `agent.js` of the same folder, or has the fault that `NPM_FAULT` names. */
 const NPM = `#!${process.execPath}
 const fs = require("node:fs");
-const [, , command, spec] = process.argv;
+const [, , command] = process.argv;
 const fault = process.env.NPM_FAULT;
-fs.appendFileSync(__dirname + "/calls", spec + "\\n");
+fs.appendFileSync(__dirname + "/calls", process.argv.slice(3).filter((word) => word.includes("@")).join(" ") + "\\n");
 if (fault === "offline") {
   console.error("npm error request to https://me:hunter2@npm.example/token123/codex failed, reason: ECONNREFUSED");
   process.exit(1);
@@ -23,7 +23,7 @@ else if (fault === "homeless") process.exit(1);
 if (command === "view") console.log("99.0.0");
 fs.mkdirSync("node_modules/.bin", { recursive: true });
 fs.copyFileSync(__dirname + "/agent.js", "node_modules/agent.js");
-if (fault !== "empty") for (const name of ["codex-acp", "claude-agent-acp"]) fs.symlinkSync("../agent.js", "node_modules/.bin/" + name);
+if (fault !== "empty") for (const name of ["codex-acp", "claude-agent-acp", "pi-acp"]) fs.symlinkSync("../agent.js", "node_modules/.bin/" + name);
 const isOmitted = process.argv.includes("--omit=optional") && !process.argv.includes("--include=optional");
 if (!isOmitted) fs.writeFileSync("node_modules/binary", "");
 const optionalDependencies = { ["binary-" + (fault === "dropped" || isOmitted ? process.platform : "other") + "-" + process.arch]: "1" };
@@ -36,7 +36,7 @@ export async function stubNpm(): Promise<{ bin: string; calls: () => Promise<str
   await writeFile(join(bin, "npm"), NPM, { mode: 0o755 });
   await writeFile(join(bin, "agent.js"), "");
   // The user's own programs would take precedence over installed ones. Other folders stay, because the test may need git or a shell.
-  const hasAgent = (folder: string) => ["codex-acp", "claude-agent-acp", "claude"].some((name) => existsSync(join(folder, name)));
+  const hasAgent = (folder: string) => ["codex-acp", "claude-agent-acp", "claude", "pi-acp"].some((name) => existsSync(join(folder, name)));
   const folders = (process.env["PATH"] ?? "").split(delimiter).filter((folder) => !hasAgent(folder));
   vi.stubEnv("PATH", [bin, ...folders].join(delimiter));
   onTestFinished(() => void vi.unstubAllEnvs());
