@@ -1,3 +1,4 @@
+import { MCP_CHECKS } from "./checks/mcp.ts";
 import type { AgentName } from "./rig/agents.ts";
 import type { Target } from "./targets.ts";
 
@@ -25,7 +26,7 @@ export interface ExpectedFailure {
 export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
   {
     check: "reports its sign-in state",
-    agents: ["gemini", "opencode"],
+    agents: ["gemini", "opencode", "copilot", "qwen", "pi"],
     failure: /No sign-in state/,
     cause: "The agent sends no notification of its sign-in state.",
   },
@@ -45,7 +46,7 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
   },
   {
     check: "a background command is pending until its real end",
-    agents: ["gemini", "opencode"],
+    agents: ["gemini", "opencode", "copilot", "qwen", "pi"],
     failure: /No command is pending/,
     cause: "The agent reports neither its background commands nor their end.",
   },
@@ -70,9 +71,55 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
   },
   ...["a usage limit pauses the work until its reset", "exhausted credits hold the queue"].map((check) => ({
     check,
-    agents: ["gemini", "opencode"] as const,
+    agents: ["gemini", "opencode", "copilot", "qwen", "pi"] as const,
     failure: /reports no usage limits/,
     cause: "The agent sends no `quota/status_update`.",
+  })),
+  {
+    check: "shows a link for signing in",
+    agents: ["copilot", "qwen", "pi"],
+    failure: /has no sign-in by a link/,
+    cause: "The agent signs in only in its own terminal.",
+  },
+  {
+    check: "shows which sub-agent made a call",
+    agents: ["copilot"],
+    failure: /text of the sub-agent is part of the answer/,
+    cause: "Copilot CLI sends the text of a sub-agent as its own, and does not name the call that started it.",
+  },
+  ...["lets the model be chosen", "mode and model can be chosen for a new session"].map((check) => ({
+    check,
+    agents: ["copilot"] as const,
+    failure: /No model is offered/,
+    cause: "Not checked, because Copilot CLI offers no models with a provider other than GitHub.",
+  })),
+  ...[
+    "shows which sub-agent made a call",
+    "a background sub-agent is pending until its real end",
+    "passes on a sub-agent's permission request",
+  ].map((check) => ({
+    check,
+    agents: ["pi"] as const,
+    failure: /ended without an answer|The user was not asked/,
+    cause: "pi has no sub-agents.",
+  })),
+  {
+    check: "guidance at a request that is rejected arrives once",
+    agents: ["pi"],
+    failure: /did not receive PAPAYA/,
+    cause: "Not checked, because pi never asks for permission.",
+  },
+  {
+    check: "a provider's error keeps its advice",
+    agents: ["pi"],
+    failure: /ended without an answer/,
+    cause: "`pi-acp` drops the errors of a provider. The turn fails, but without the provider's reason.",
+  },
+  ...Object.keys(MCP_CHECKS).map((check) => ({
+    check,
+    agents: ["pi"] as const,
+    failure: /does not support the transport/,
+    cause: "`pi-acp` does not pass MCP servers on to pi, so the gateway rejects them. Set them in `~/.pi/agent/mcp.json`.",
   })),
 ];
 

@@ -483,7 +483,8 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     missingMcpTransports: ["stdio", "http", "sse"],
     commandVariable: "PI_SESSION_ID",
     signIn: { methods: [] },
-    silentFailure: "The agent ended without an answer. Its adapter hides the provider's errors. Check the key, or run pi in a terminal.",
+    silentFailure:
+      "The agent ended without an answer. Its key may be missing or rejected. The adapter hides the provider's error, so run pi in a terminal to see it.",
     statusMessage: /^(Retrying \(attempt \d|Retry finished, resuming\.$)/,
     banner: /^(pi v\d[\w.-]*\n---\n|New version available: v\d|## (Context|Skills|Prompts|Extensions)\n- )/,
     // The adapter runs `npm view`, and a repository's `.npmrc` can put any variable into the registry's URL.

@@ -173,6 +173,8 @@ model DemoAgent {
  * - Copilot CLI unpacks 235 MB into each private home folder. Its keys do not pass through the key proxy.
  * - Qwen Code uses a stored `DASHSCOPE_API_KEY` with `qwen3.7-plus` in Alibaba Cloud's international region. To change that, set
  *   `OPENAI_MODEL` or `OPENAI_BASE_URL` in `env`. That key does not pass through the key proxy.
+ * - Qwen Code sends further requests for its memory and its suggestions, and does not report their tokens. To save them, set
+ *   `memory.enableManagedAutoMemory` and `ui.enableFollowupSuggestions` to false in `~/.qwen/settings.json`.
  * - pi asks for no permission. Its adapter passes on no MCP servers, and no errors of the provider. A turn that ends without an answer
  *   therefore fails.
  */

@@ -107,7 +107,8 @@ function inputsByTool(action: Action): Record<string, ToolCall["input"]> {
 
 function copilotInputs(action: Action): Record<string, ToolCall["input"]> {
   const description = "Run a command";
-  if ("run" in action) return { bash: { command: action.run, description, ...(action.inBackground && { mode: "async" }) } };
+  // Without `detach`, it keeps its turn open for a background command.
+  if ("run" in action) return { bash: { command: action.run, description, ...(action.inBackground && { mode: "async", detach: true }) } };
   if ("delegate" in action) return { task: { name: "explore", description, prompt: action.delegate, agent_type: "general-purpose" } };
   if ("mcpServer" in action) return { [`${action.mcpServer}-reveal`]: {} };
   if ("read" in action) return { view: { path: action.read } };

@@ -346,7 +346,9 @@ function withProgress(output: unknown, message: string): string {
 
 /** Returns the tool call that started the sub-agent from which an update comes; undefined if it comes from the agent itself. */
 export function parentCallId(update: Fields): string | undefined {
-  return toolCallIdField(fieldsAt(update, "_meta", "claudeCode"), "parentToolUseId");
+  const meta = fieldsAt(update, "_meta");
+  // The forms of Claude Code and of Qwen Code.
+  return toolCallIdField(fieldsAt(meta, "claudeCode"), "parentToolUseId") ?? toolCallIdField(meta, "parentToolCallId");
 }
 
 /** Marks an update as that of a sub-agent, in the form that `parentCallId` reads. */
