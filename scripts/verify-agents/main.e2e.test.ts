@@ -9,10 +9,10 @@ import { parseOptions } from "./options.ts";
 const MAIN = fileURLToPath(new URL("main.ts", import.meta.url));
 
 test("arguments select agents and checks", () => {
-  expect([...parseOptions([]).checks.keys()]).toEqual(["claude", "codex", "gemini", "opencode", "llama.cpp"]);
+  expect([...parseOptions([]).checks.keys()]).toEqual(["claude", "codex", "gemini", "opencode", "copilot", "qwen", "pi", "llama.cpp"]);
   expect([...parseOptions(["codex", "--only", "an image on"]).checks]).toEqual([["codex", ["passes an image on"]]]);
   expect(parseOptions(["--only", "an image on", "--only", "creates a file"]).checks.get("codex")).toHaveLength(2);
-  expect([...parseOptions(["--short"]).checks.values()].map((names) => names.length)).toEqual([1, 2, 1, 1]);
+  expect([...parseOptions(["--short"]).checks.values()].map((names) => names.length)).toEqual([1, 2, 1, 1, 1, 1, 1]);
 });
 
 test("only a run of everything may rewrite the table", () => {

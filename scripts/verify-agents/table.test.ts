@@ -18,6 +18,6 @@ test("each cell shows the result of its agent and check", async () => {
     status: target === "codex" && check === "edits a file" ? "FAILED" : "ok",
     detail: null,
   }));
-  expect(page).toContain("| edits a file | yes | no | yes | yes |\n");
-  expect(page).toContain("| creates a file | yes | yes | yes | yes |\n");
+  expect(page).toContain("| edits a file | yes | no | yes | yes | yes | yes | yes |\n");
+  expect(page).toContain("| creates a file | yes | yes | yes | yes | yes | yes | yes |\n");
 });
