@@ -9618,9 +9618,9 @@ type SkillPage struct {
 // permits nothing. Symlinks are rejected. Names in an archive may have backslashes, and are read as UTF-8, or else in a Windows code page.
 // If the gateway shortens a text, the complete text precedes the instructions, but agents choose the skill by the shortened description.
 //
-// The gateway places skills in `.claude/skills` for Claude Code, `.agents/skills` for Codex, `.opencode/skills` for OpenCode and
-// `.gemini/skills` for Gemini CLI. For other agents, see `skillsFolder`. It does not replace a skill whose `SKILL.md` was changed in the
-// workspace.
+// The gateway places skills in `.claude/skills` for Claude Code, `.agents/skills` for Codex and Copilot CLI, `.opencode/skills` for
+// OpenCode, `.gemini/skills` for Gemini CLI and `.qwen/skills` for Qwen Code. For other agents, see `skillsFolder`. It does not replace a
+// skill whose `SKILL.md` was changed in the workspace.
 type Skill struct {
 	// ID of a skill, assigned by the gateway.
 	ID string `json:"id"`

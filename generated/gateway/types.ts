@@ -142,7 +142,7 @@ export interface Ack {
  *
  * A relative `command` starts from the gateway's working directory. Beside the variables of its entry, the program gets the folders of
  * package caches, and the gateway's proxy and certificates. Commands that it runs through the gateway do not receive the entry's variables.
- * A stop ends the commands that the turn has started through the gateway, and those that Claude Code, Codex and Gemini CLI have left
+ * A stop ends the commands that the turn has started through the gateway, and those that a tested program other than OpenCode has left
  * running.
  *
  * The tested programs have these limits:
@@ -161,6 +161,13 @@ export interface Ack {
  * gateway finds the session in the agent's log, for which it sets `OPENCODE_PRINT_LOGS=1`. Set that variable yourself if you start
  * OpenCode through a script with another name, and do not raise the log level above `INFO`. If a sub-agent asks too early, the turn shows
  * a warning and waits until it is stopped or `silenceMs` has passed.
+ * - Copilot CLI unpacks 235 MB into each private home folder. Its keys do not pass through the key proxy.
+ * - Qwen Code uses a stored `DASHSCOPE_API_KEY` with `qwen3.7-plus` in Alibaba Cloud's international region. To change that, set
+ * `OPENAI_MODEL` or `OPENAI_BASE_URL` in `env`. That key does not pass through the key proxy.
+ * - Qwen Code sends further requests for its memory and its suggestions, and does not report their tokens. To save them, set
+ * `memory.enableManagedAutoMemory` and `ui.enableFollowupSuggestions` to false in `~/.qwen/settings.json`.
+ * - pi asks for no permission. Its adapter passes on no MCP servers, and no errors of the provider. A turn that ends without an answer
+ * therefore fails.
  */
 export interface AcpAgent {
   runtime: "acp";
@@ -181,8 +188,8 @@ export interface AcpAgent {
   /** Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`. */
   idleMs?: number;
   /**
-   * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and
-   * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
+   * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for the tested programs except
+   * pi. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
    */
   skillsFolder?: string;
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
@@ -3561,8 +3568,8 @@ export interface DemoAgent {
   /** Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`. */
   idleMs?: number;
   /**
-   * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and
-   * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
+   * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for the tested programs except
+   * pi. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
    */
   skillsFolder?: string;
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
@@ -3896,8 +3903,8 @@ export interface EnsembleAgent {
   /** Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`. */
   idleMs?: number;
   /**
-   * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and
-   * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
+   * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for the tested programs except
+   * pi. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
    */
   skillsFolder?: string;
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
@@ -8733,8 +8740,8 @@ export interface PodiumAgent {
   /** Time in milliseconds without a turn after which the agent is shut down. Defaults to `agentIdle`. */
   idleMs?: number;
   /**
-   * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for Claude Code, Codex, OpenCode and
-   * Gemini CLI. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
+   * Folder of the workspace in which the agent looks for skills, for example `.claude/skills`. Known for the tested programs except
+   * pi. Other agents without this field find skills in `.agents/skills`, and learn of them in their first prompt.
    */
   skillsFolder?: string;
   /** Mode, model and other options of sessions for which neither a user nor a project has chosen them. */
@@ -11752,9 +11759,9 @@ export interface SignedInAgentPage {
  * permits nothing. Symlinks are rejected. Names in an archive may have backslashes, and are read as UTF-8, or else in a Windows code page.
  * If the gateway shortens a text, the complete text precedes the instructions, but agents choose the skill by the shortened description.
  *
- * The gateway places skills in `.claude/skills` for Claude Code, `.agents/skills` for Codex, `.opencode/skills` for OpenCode and
- * `.gemini/skills` for Gemini CLI. For other agents, see `skillsFolder`. It does not replace a skill whose `SKILL.md` was changed in the
- * workspace.
+ * The gateway places skills in `.claude/skills` for Claude Code, `.agents/skills` for Codex and Copilot CLI, `.opencode/skills` for
+ * OpenCode, `.gemini/skills` for Gemini CLI and `.qwen/skills` for Qwen Code. For other agents, see `skillsFolder`. It does not replace a
+ * skill whose `SKILL.md` was changed in the workspace.
  */
 export interface Skill {
   id: SkillId;
@@ -12037,11 +12044,12 @@ export interface StateSnapshot {
  * and continues with the guidance. If the turn ends before the agent has taken it, see `untakenGuidance` of the turn's last event.
  * Fails with `NO_ACTIVE_TURN` if no turn is running.
  *
- * - Codex, and other agents that announce `_session/steering`, receive guidance without cancelling a running command or an open question.
+ * - Codex receives guidance without cancelling a running command or an open question.
  * The gateway infers from the steps of Codex when its model has read the guidance, so leave its feature `instant_interrupt` on.
  * - Claude Code receives guidance in the same way, but only when its tool call has ended, so that the session has all output. After
  * `guidanceHold` it moves the command to the background, whose output appears only if the agent reads it.
- * - Gemini CLI and OpenCode receive guidance when their tool call has ended, or after `guidanceHold`. An open question is cancelled.
+ * - Other agents receive guidance when their tool call has ended, or after `guidanceHold`. An open question is cancelled, unless the agent
+ * announces `_session/steering`.
  *
  * If an agent answers guidance while its tool call is still open, the turn waits for that call until the agent has been silent for a
  * minute. If the agent cancels the turn itself, unread guidance is sent as a further prompt of the same turn. If the agent's host was

@@ -421,11 +421,12 @@ class GatewayMethods(ABC):
         and continues with the guidance. If the turn ends before the agent has taken it, see `untakenGuidance` of the turn's last event.
         Fails with `NO_ACTIVE_TURN` if no turn is running.
 
-        - Codex, and other agents that announce `_session/steering`, receive guidance without cancelling a running command or an open question.
+        - Codex receives guidance without cancelling a running command or an open question.
         The gateway infers from the steps of Codex when its model has read the guidance, so leave its feature `instant_interrupt` on.
         - Claude Code receives guidance in the same way, but only when its tool call has ended, so that the session has all output. After
         `guidanceHold` it moves the command to the background, whose output appears only if the agent reads it.
-        - Gemini CLI and OpenCode receive guidance when their tool call has ended, or after `guidanceHold`. An open question is cancelled.
+        - Other agents receive guidance when their tool call has ended, or after `guidanceHold`. An open question is cancelled, unless the agent
+        announces `_session/steering`.
 
         If an agent answers guidance while its tool call is still open, the turn waits for that call until the agent has been silent for a
         minute. If the agent cancels the turn itself, unread guidance is sent as a further prompt of the same turn. If the agent's host was

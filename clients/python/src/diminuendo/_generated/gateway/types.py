@@ -11230,9 +11230,9 @@ class Skill(TypedDict):
     permits nothing. Symlinks are rejected. Names in an archive may have backslashes, and are read as UTF-8, or else in a Windows code page.
     If the gateway shortens a text, the complete text precedes the instructions, but agents choose the skill by the shortened description.
 
-    The gateway places skills in `.claude/skills` for Claude Code, `.agents/skills` for Codex, `.opencode/skills` for OpenCode and
-    `.gemini/skills` for Gemini CLI. For other agents, see `skillsFolder`. It does not replace a skill whose `SKILL.md` was changed in the
-    workspace.
+    The gateway places skills in `.claude/skills` for Claude Code, `.agents/skills` for Codex and Copilot CLI, `.opencode/skills` for
+    OpenCode, `.gemini/skills` for Gemini CLI and `.qwen/skills` for Qwen Code. For other agents, see `skillsFolder`. It does not replace a
+    skill whose `SKILL.md` was changed in the workspace.
     """
 
     id: SkillId
@@ -11348,11 +11348,12 @@ class Steer(TypedDict):
     and continues with the guidance. If the turn ends before the agent has taken it, see `untakenGuidance` of the turn's last event.
     Fails with `NO_ACTIVE_TURN` if no turn is running.
 
-    - Codex, and other agents that announce `_session/steering`, receive guidance without cancelling a running command or an open question.
+    - Codex receives guidance without cancelling a running command or an open question.
     The gateway infers from the steps of Codex when its model has read the guidance, so leave its feature `instant_interrupt` on.
     - Claude Code receives guidance in the same way, but only when its tool call has ended, so that the session has all output. After
     `guidanceHold` it moves the command to the background, whose output appears only if the agent reads it.
-    - Gemini CLI and OpenCode receive guidance when their tool call has ended, or after `guidanceHold`. An open question is cancelled.
+    - Other agents receive guidance when their tool call has ended, or after `guidanceHold`. An open question is cancelled, unless the agent
+    announces `_session/steering`.
 
     If an agent answers guidance while its tool call is still open, the turn waits for that call until the agent has been silent for a
     minute. If the agent cancels the turn itself, unread guidance is sent as a further prompt of the same turn. If the agent's host was

@@ -10,9 +10,9 @@ import java.util.List;
  * <p>Its {@code SKILL.md} requires {@code name} and {@code description}. The gateway only keeps {@code license}, {@code metadata} and {@code allowed-tools}, so the last one
  * permits nothing. Symlinks are rejected. Names in an archive may have backslashes, and are read as UTF-8, or else in a Windows code page.
  * If the gateway shortens a text, the complete text precedes the instructions, but agents choose the skill by the shortened description.
- * <p>The gateway places skills in {@code .claude/skills} for Claude Code, {@code .agents/skills} for Codex, {@code .opencode/skills} for OpenCode and
- * {@code .gemini/skills} for Gemini CLI. For other agents, see {@code skillsFolder}. It does not replace a skill whose {@code SKILL.md} was changed in the
- * workspace.
+ * <p>The gateway places skills in {@code .claude/skills} for Claude Code, {@code .agents/skills} for Codex and Copilot CLI, {@code .opencode/skills} for
+ * OpenCode, {@code .gemini/skills} for Gemini CLI and {@code .qwen/skills} for Qwen Code. For other agents, see {@code skillsFolder}. It does not replace a
+ * skill whose {@code SKILL.md} was changed in the workspace.
  * @param id ID of a skill, assigned by the gateway.
  * @param name Unique in the tenant.
  * @param description Purpose of the skill, and when to use it.
