@@ -115,6 +115,18 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     failure: /ended without an answer/,
     cause: "`pi-acp` drops the errors of a provider. The turn fails, but without the provider's reason.",
   },
+  ...["shows which sub-agent made a call", "a background sub-agent is pending until its real end"].map((check) => ({
+    check,
+    agents: ["qwen"] as const,
+    failure: /no call of the sub-agent|has ended early/,
+    cause: "Qwen Code runs a sub-agent in the background by default, and then reports only its end.",
+  })),
+  {
+    check: "passes on a sub-agent's permission request",
+    agents: ["qwen"],
+    failure: /has ignored the answer|was not asked once/,
+    cause: "Not checked, because Qwen Code also asks before it starts the sub-agent, and ends its turn before the sub-agent's command.",
+  },
   ...Object.keys(MCP_CHECKS).map((check) => ({
     check,
     agents: ["pi"] as const,

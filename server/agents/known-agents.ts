@@ -209,7 +209,7 @@ export interface DeleteCommand {
 
 /** Peculiarities of an agent's `session/fork`. */
 export interface ForkFacts {
-  /** Whether the fork keeps the working directory of the original. The gateway then does not use the method. */
+  /** Whether the fork needs the working directory of the original. The gateway then does not use the method. */
   readonly staysInFolder?: boolean;
   /** Whether the total cost of the fork excludes that of the original. */
   readonly countsCostFromZero?: boolean;
@@ -454,6 +454,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     },
     variablesFile: { path: ".qwen/.env" },
     commandVariable: "QWEN_CODE_TOOL_CALL_ID",
+    fork: { staysInFolder: true },
     signIn: { methods: [] },
     home: {
       variable: "QWEN_HOME",
@@ -465,7 +466,6 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
       settings: [".qwen/settings.json", ".qwen/*.md"],
       setup: QWEN_SETUP,
       data: [".qwen/projects", ".qwen/tmp"],
-      conversations: [".qwen/projects"],
     },
   },
   {

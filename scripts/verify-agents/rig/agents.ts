@@ -70,7 +70,13 @@ export const AGENTS: Readonly<Record<AgentName, (modelUrl: string) => AgentSetup
   copilot: (url) => ({
     entry: {
       ...installedCommand("copilot"),
-      env: { COPILOT_PROVIDER_BASE_URL: `${url}/v1`, COPILOT_PROVIDER_API_KEY: API_KEY, COPILOT_MODEL: "gpt-4.1", COPILOT_OFFLINE: "true" },
+      env: {
+        COPILOT_PROVIDER_BASE_URL: `${url}/v1`,
+        COPILOT_PROVIDER_API_KEY: API_KEY,
+        COPILOT_PROVIDER_MAX_PROMPT_TOKENS: "128000",
+        COPILOT_MODEL: "gpt-4.1",
+        COPILOT_OFFLINE: "true",
+      },
     },
   }),
   qwen: (url) => ({

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { RecordingOutput } from "../../testing/recording-output.ts";
 import { EventMapper } from "./event-mapper.ts";
 import { SubagentSessions } from "./subagent-sessions.ts";
+import { parentCallId } from "./tool-calls.ts";
 import { UsageMeter } from "./usage-meter.ts";
 
 const subagent = (sessionId: string, fields: object) => ({ sessionUpdate: "subagent_update", sessionId, ...fields });
@@ -62,4 +63,8 @@ test("the failure of a sub-agent becomes a notice", () => {
   expect(new SubagentSessions().convert("root", failed)).toEqual([
     { sessionUpdate: "notice", severity: "error", title: "Sub-agent Explore failed.", description: "Overloaded" },
   ]);
+});
+
+test("Qwen Code names the call that has started its sub-agent", () => {
+  expect(parentCallId({ _meta: { parentToolCallId: "call-1" } })).toBe("call-1");
 });
