@@ -1,4 +1,5 @@
 import { MCP_CHECKS } from "./checks/mcp.ts";
+import { TRUST_CHECKS } from "./checks/trust.ts";
 import type { AgentName } from "./rig/agents.ts";
 import type { Target } from "./targets.ts";
 
@@ -127,6 +128,22 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     failure: /has ignored the answer|was not asked once/,
     cause: "Not checked, because Qwen Code also asks before it starts the sub-agent, and ends its turn before the sub-agent's command.",
   },
+  ...Object.keys(MCP_CHECKS)
+    .slice(0, 2)
+    .map((check) => ({
+      check,
+      agents: ["copilot"] as const,
+      failure: /does not support the transport stdio/,
+      cause: "Copilot CLI ignores a client's MCP servers over stdio, so the gateway rejects them. HTTP and SSE work.",
+    })),
+  ...Object.keys(TRUST_CHECKS).map((check) => ({
+    check,
+    agents: ["qwen"] as const,
+    // Only a missing mark of the accepted script, or of the base's guard.
+    failure: /^\+ \[\n\+ +'script',$|marks: \[\n- +'base',\n +'user'\n +\],\n +requests: 0\n/m,
+    cause:
+      "Nothing runs without consent. But Qwen Code also skips the accepted hooks and servers of a project, because it has not approved them in the clone.",
+  })),
   ...Object.keys(MCP_CHECKS).map((check) => ({
     check,
     agents: ["pi"] as const,

@@ -95,7 +95,7 @@ export interface KnownAgent {
   readonly omitsSubagentTokens?: boolean;
   /** Work that the `usage` of its response covers: that prompt, or all prompts of its process. See `UsageTotals` for the default. */
   readonly usageScope?: "prompt" | "process";
-  /** Whether its model receives the text of an embedded resource. Other agents may pass on only the name of a file. */
+  /** Whether its model receives the text of an embedded resource, also after a restart. Other agents may keep only its name. */
   readonly readsResources?: boolean;
   /** Whether it takes guidance during a tool call. Other agents may kill their command, or stop reporting its output. */
   readonly takesGuidanceDuringCalls?: boolean;
@@ -426,6 +426,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     skillsFolder: ".agents/skills",
     usageScope: "process",
     keyProviders: [],
+    missingMcpTransports: ["stdio"],
     commandVariable: "COPILOT_AGENT_SESSION_ID",
     // Its only method needs a terminal.
     signIn: { methods: [] },
@@ -446,7 +447,8 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     programs: ["qwen", "qwen-code"],
     optionalHosts: ["gb4w8c3ygj-default-sea.rum.aliyuncs.com", "models.dev"],
     skillsFolder: ".qwen/skills",
-    readsResources: true,
+    // It would send its first request before it has the tools of the servers.
+    mcpEnvironment: { QWEN_CODE_LEGACY_MCP_BLOCKING: "1" },
     keyAlias: {
       credential: "DASHSCOPE_API_KEY",
       variable: "OPENAI_API_KEY",
