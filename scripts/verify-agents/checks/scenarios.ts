@@ -99,8 +99,8 @@ export const JOURNEY_CHECKS: Checks = {
   async "settings, output and cost of a steered turn with a spreadsheet outlive a restart"(_, rig) {
     const session = await rig.createSessionWith((offered) => {
       const option = modelOption(offered);
-      const model = option?.choices?.findLast(({ value }) => value !== option.value)?.value ?? "";
-      return { ...(rig.askingMode === undefined ? {} : { modeId: rig.askingMode }), options: { model } };
+      const model = option?.choices?.findLast(({ value }) => value !== option.value)?.value;
+      return { ...(rig.askingMode === undefined ? {} : { modeId: rig.askingMode }), options: model === undefined ? {} : { model } };
     });
     await session.run();
     const before = await session.run();
