@@ -70,6 +70,13 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     cause: "OpenCode reports only the tokens of a turn's last request, once at its end. The cost that it reports covers all requests.",
     isWithoutSandbox: true,
   },
+  {
+    check: "counts the tokens of every request",
+    agents: ["pi"],
+    failure: /counts 3150 of 3000/,
+    cause: "`pi-acp` reports only the size of the context, so the gateway estimates the tokens.",
+    isWithoutSandbox: true,
+  },
   ...["a usage limit pauses the work until its reset", "exhausted credits hold the queue"].map((check) => ({
     check,
     agents: ["gemini", "opencode", "copilot", "qwen", "pi"] as const,

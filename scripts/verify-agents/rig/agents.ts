@@ -89,7 +89,8 @@ export const AGENTS: Readonly<Record<AgentName, (modelUrl: string) => AgentSetup
     entry: {
       ...installedCommand("pi"),
       passEnv: ["ANTHROPIC_API_KEY"],
-      env: { PI_ACP_PI_COMMAND: programPath(".bin/pi"), PI_OFFLINE: "1" },
+      // The adapter asks the registry for a newer version only if pi is on the `PATH`.
+      env: { PATH: `${process.env["PATH"]}:${programPath(".bin")}`, PI_OFFLINE: "1" },
     },
     files: { ".pi/agent/models.json": JSON.stringify({ providers: { anthropic: { baseUrl: url } } }) },
   }),
