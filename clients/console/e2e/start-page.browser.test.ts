@@ -37,7 +37,7 @@ test.each([{ width: 1440, height: 900 }, PHONE])(
     await page.getByText("Review the proposed commands").waitFor();
     await page.getByRole("link", { name: "Set up an agent" }).waitFor();
     expect(await movedElements(page)).toEqual([]);
-    expect(await page.locator(".new-task :is(button, select, textarea, input, a):visible").count()).toBe(7);
+    expect(await page.locator(".new-task :is(button, select, textarea, input, a):visible").count()).toBe(viewport === PHONE ? 4 : 7);
 
     const field = page.getByRole("textbox");
     if (viewport === PHONE) {

@@ -108,13 +108,13 @@ test("an agent in use is not deleted, and the error names its users, except for 
   const agentType = "mine";
   await call("PUT", "/agents/mine", { api: "openai", url: (await answering("Hi")).url, model: "m" });
   await call("POST", "/projects", { name: "Shop", agentType });
-  for (const visibility of ["tenant", "private"]) {
+  for (const visibility of ["public", "private"]) {
     const room = { id: visibility, name: visibility, visibility, events: [{ name: "message" }] };
     expect((await call("POST", "/rooms", { ...room, agents: [{ agentType, events: ["message"], answerEvent: "message" }] })).status).toBe(
       201,
     );
   }
-  const detail = 'The agent is used by the project "Shop", the room "tenant", and 1 other resource. Change or delete them first.';
+  const detail = 'The agent is used by the project "Shop", the room "public", and 1 other resource. Change or delete them first.';
   expect(await call("DELETE", "/agents/mine")).toMatchObject({ status: 409, body: { detail } });
 });
 

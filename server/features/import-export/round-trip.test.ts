@@ -171,6 +171,6 @@ test("an automation whose project is missing is imported paused, and the report 
   const there = await started();
   vi.spyOn(projects, "export").mockResolvedValueOnce([]);
   const { problems } = await there.ada.import((await ada.export()).archive);
-  expect(problems).toMatchObject([{ message: expect.stringContaining('"Yearly" is paused. This tenant does not have its project.') }]);
+  expect(problems).toEqual([expect.stringContaining('"Yearly" is paused. This tenant does not have its project.')]);
   expect(await there.ada.items("automations")).toMatchObject([{ state: "paused" }]);
 });

@@ -130,7 +130,7 @@ function Overview({ isNew, showsSetup }: { isNew: boolean; showsSetup: boolean }
 function NewTask({ lands, onLands }: { lands: boolean; onLands: (lands: boolean) => void }): JSX.Element {
   useCurrentLimits([...(sessions.value?.values() ?? [])].filter(({ pause }) => pause).length);
   const chosen = chosenAgent();
-  const [isUsed, setUsed] = useState(draftOf(DRAFT).peek() !== "");
+  const [isUsed, setUsed] = useState(false);
   const [isPrivate, setPrivate] = useState(false);
   const [isComparing, setComparing] = useState(false);
   const optionsOf = async (prompt: string): Promise<TaskOptions> => {
