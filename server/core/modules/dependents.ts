@@ -22,7 +22,10 @@ export async function checkUnused(
   id: string,
 ): Promise<void> {
   const all = await Promise.all(modules.map(async (module) => (await module.dependents?.(membership.tenantId)) ?? []));
-  const users = all.flat().filter(({ needs }) => needs[kind]?.some((needed) => needed?.toLowerCase() === id.toLowerCase()));
+  const users = all
+    .flat()
+    .filter(({ needs }) => needs[kind]?.some((needed) => needed?.toLowerCase() === id.toLowerCase()))
+    .sort((one, other) => one.kind.localeCompare(other.kind));
   if (users.length === 0) return;
   const named = users.filter((user) => user.name !== null && membership.may(READ_PERMISSIONS[user.kind])).slice(0, MAX_NAMED);
   const others = users.length - named.length;

@@ -5,7 +5,7 @@ import { addToDraft, draftOf } from "../page/drafts.ts";
 /** An answer that is not sent. */
 interface Unsent {
   readonly values: Readonly<Record<string, string>>;
-  /** What the person has typed into its fields. */
+  /** The text that the person has typed into its fields. */
   readonly text: string;
 }
 

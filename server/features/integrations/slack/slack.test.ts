@@ -205,7 +205,9 @@ test.each([1, 0])("a direct message can become private, and shows nothing after 
 test("a connection needs its project: when it is saved, when the project is deleted, and when a thread begins", async () => {
   const { gateway, slack } = await startWithSlack();
   const missing = randomUUID();
-  expect(await (await connectSlack(gateway, slack, { projectId: missing })).json()).toMatchObject({ details: [{ path: "/body/projectId" }] });
+  expect(await (await connectSlack(gateway, slack, { projectId: missing })).json()).toMatchObject({
+    details: [{ path: "/body/projectId" }],
+  });
   const created = await gateway.request("POST", "/api/v1/projects", { token: ADA, body: { name: "Shop" } });
   const { id: projectId } = (await created.json()) as { id: string };
   await connectSlack(gateway, slack, { projectId });
