@@ -156,6 +156,11 @@ interface PersonalSignedInAgents {
   delete(@path agentType: AgentType): Deleted | Problem;
 }
 
+/** The sign-in is now a personal one of the caller. */
+model SignInClaimed {
+  @statusCode _: 204;
+}
+
 @route("/api/v1/signed-in-agents")
 @tag("Agents")
 interface SignedInAgents {
@@ -184,7 +189,7 @@ interface SignedInAgents {
   @route("/{agentType}/claim")
   @forOperators
   @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
-  claim(@path agentType: AgentType): Deleted | Problem;
+  claim(@path agentType: AgentType): SignInClaimed | Problem;
 }
 
 /** Keys and sign-ins of members. */
