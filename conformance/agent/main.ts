@@ -76,6 +76,7 @@ agent({ name: "conformance-agent" })
 // Exit explicitly: a cancelled command may never finish.
 process.stdin.once("end", () => void delay(0).then(() => process.exit(0)));
 
+/** Returns the script in a prompt. A text with an audience is an addition of the server, such as the earlier conversation. */
 function textOf(prompt: CommandContext["prompt"]): string {
-  return prompt.flatMap((block) => (block.type === "text" ? [block.text] : [])).join("\n");
+  return prompt.flatMap((block) => (block.type === "text" && !block.annotations?.audience ? [block.text] : [])).join("\n");
 }
