@@ -297,7 +297,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
       this.#session = await Promise.race([opened, died, this.#authentication.blocked]);
       const { stored } = this.#session;
       this.#writer = new SessionWriter(this.#context, stored);
-      this.#restorer = new ContextRestorer(this.#context, this.#session, this.#writer, this.known?.readsResources);
+      this.#restorer = new ContextRestorer(this.#context, this.#session, this.#writer, this.#setup.readsResources);
       if (stored.cost !== undefined) this.#usage.cost.continueFrom(stored.cost);
       if (stored.tokens !== undefined) this.#usage.totals.continueFrom(stored.tokens);
       if (this.#session.isFormer) this.#replayedAt = performance.now();

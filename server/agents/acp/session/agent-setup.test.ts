@@ -74,3 +74,14 @@ test("a program behind a wrapper script is recognized by the name that it announ
   expect(open({}, "@agentclientprotocol/codex-acp").setup.known?.programs).toContain("codex");
   expect(open({}, "tester").setup.known).toBeUndefined();
 });
+
+test.each([
+  ["claude-agent-acp", true],
+  ["Copilot", false],
+  ["acme-agent", false],
+  [undefined, true],
+])("an agent with the name %s is believed to read resources: %s", (name, isBelieved) => {
+  const setup = new AgentSetup({ settingsChanged: () => undefined, commandsChanged: () => undefined }, undefined);
+  setup.answered({ method: "initialize", params: {} }, name === undefined ? {} : { agentInfo: { name } });
+  expect(setup.readsResources).toBe(isBelieved);
+});

@@ -24,6 +24,7 @@ export class AgentSetup {
   /** The mode before the current one. */
   #previousModeId: string | undefined;
   #hasReported = false;
+  #hasName = false;
   #version: string | undefined;
 
   constructor(context: Pick<AgentContext, "settingsChanged" | "commandsChanged">, known: KnownAgent | undefined) {
@@ -34,6 +35,14 @@ export class AgentSetup {
   /** The program's row in the table of known agents: by its command line, else by the name that it has announced. */
   get known(): KnownAgent | undefined {
     return this.#known;
+  }
+
+  /**
+   * Whether its announcement of embedded resources can be believed. Several products pass only a resource's name to their model. A program
+   * without a name is no product, and may take every text block for the user's words.
+   */
+  get readsResources(): boolean {
+    return this.#known === undefined ? !this.#hasName : this.#known.readsResources === true;
   }
 
   /** The mode from which the agent has entered its plan mode; undefined if it has started in it, or is in another. */
@@ -98,6 +107,7 @@ export class AgentSetup {
       case initialize:
         if (!isRecord(answer["agentInfo"])) break;
         this.#known ??= knownAgentNamed(textField(answer["agentInfo"], "name") ?? "");
+        this.#hasName = true;
         this.#version = textField(answer["agentInfo"], "version");
         break;
       case session.new:

@@ -88,9 +88,8 @@ test("those who watch a session see how each new process of its agent came to kn
     { how: "retold", reason: expect.stringContaining("failed to reopen its former session") },
   ]);
 
-  // An unknown agent may announce resources, and pass only their names to its model.
   const { blocks } = await restart("resources");
-  expect(blocks).toMatchObject([{ text: expect.stringContaining("say My name is Ann") }, { text: "prompt" }]);
+  expect(blocks).toMatchObject([{ text: "prompt" }, { resource: { text: expect.stringContaining("say My name is Ann") } }]);
 
   const fork = await gateway.request("POST", `/api/v1/sessions/${loads.sessionId}/fork`, { body: {} });
   const { id } = (await fork.json()) as { id: string };

@@ -62,7 +62,7 @@ export class ContextRestorer {
   #mayDiscard = false;
   #contextTokens = 0;
 
-  /** @param readsResources see `KnownAgent.readsResources` */
+  /** @param readsResources see `AgentSetup.readsResources` */
   constructor(context: RestorerContext, session: OpenSession, writer: SessionWriter, readsResources = false) {
     this.#usesResources = readsResources && session.promptCapabilities.embeddedContext === true;
     this.#context = context;
