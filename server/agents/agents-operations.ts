@@ -32,10 +32,10 @@ export interface AgentWriter {
 
 /** Finds out what agents offer to a member, by starting them without a session. */
 interface AgentOffers {
-  /** Tests an agent. */
+  /** Tests an agent, and whether it accepts the defaults of its entry. */
   check(agentType: string, caller: Membership): Promise<AgentCheck>;
-  /** Tests an agent that is not stored yet. */
-  checkTrial(agentType: string, caller: Membership, trial: AgentTrial): Promise<AgentCheck>;
+  /** Tests whether an agent that is not stored yet starts. */
+  checkStart(agentType: string, caller: Membership, trial: AgentTrial): Promise<AgentCheck>;
   /** Returns the modes and options of an agent. */
   read(agentType: string, caller: Membership): Promise<AgentSettings>;
   /** Returns what `read` has found out lately. Does not start the agent. */
@@ -85,7 +85,7 @@ export class AgentsOperations implements rest.AgentsOperations<AgentsCall> {
   }
 
   async write({ agentType, body, ...preconditions }: rest.AgentsWriteInput, call: AgentsCall) {
-    const check = (trial: AgentTrial) => this.#options.offered.checkTrial(agentType, call.membership, trial);
+    const check = (trial: AgentTrial) => this.#options.offered.checkStart(agentType, call.membership, trial);
     const { agent, isNew } = await this.#options.writer.write(call, agentType, body, preconditions, body.test ? check : undefined);
     // Another request may have changed it since.
     const catalogue = (await this.#options.catalogues.of(call.membership.tenantId)).with(new Map([[agentType, agent]]));

@@ -27,7 +27,7 @@ export function conversationsModule({ storage, platform, config, logger, now }: 
   const { service: integrations } = needs.integrations;
   const { proposals } = needs.repositories;
   const { publicUrl, integrationNetworks } = config;
-  const parts = { ...needs.sessions, configStore, storage, members, integrations, proposals, publicUrl, logger, now };
+  const parts = { ...needs.sessions, configStore, hasProject, storage, members, integrations, proposals, publicUrl, logger, now };
   const check = new SettingsCheck({ catalogues, hasProject, members, platform, storage });
   const services = [new SlackIntegration(parts, check, integrationNetworks), new LinearIntegration(parts, check, integrationNetworks)];
   for (const service of services) integrations.add(service);

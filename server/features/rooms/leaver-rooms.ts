@@ -3,26 +3,16 @@ import { addJob } from "../../core/jobs/add-job.ts";
 import type { JobDefinition } from "../../core/jobs/job.ts";
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import { retryOnConflict } from "../../core/request/resource.ts";
-import { isRecord } from "../../core/util/objects.ts";
 import { isoTime } from "../../core/util/text.ts";
 import { formerMembers, tenantsWithFormerMembers } from "../../sessions/former-members.ts";
 import type { ConfigStore } from "../settings/config-store.ts";
 import { roomsNamespace } from "../settings/namespaces.ts";
 import { admitted, type RoomRecord } from "./room-resource.ts";
+import { roomsOf } from "./stored-rooms.ts";
 
 /** The removal that has added a job. A job that a start has added has none. */
 interface Removal {
   readonly userId?: string;
-}
-
-/** Returns the rooms that a tenant has stored. */
-export async function roomsOf(store: ConfigStore, tenantId: string): Promise<{ id: string; record: RoomRecord; version: number }[]> {
-  if (!(await store.mayHaveEntries())) return [];
-  const { entries } = await (await store.tenant(tenantId)).contents(roomsNamespace(tenantId));
-  // Other programs can write to the store.
-  return entries.flatMap(({ key, value, version }) =>
-    isRecord(value) ? { id: key, record: value as unknown as RoomRecord, version } : [],
-  );
 }
 
 /**

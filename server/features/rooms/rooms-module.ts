@@ -10,10 +10,11 @@ import type { Settings } from "../settings/settings-module.ts";
 import { AgentStore } from "./agents/agent-store.ts";
 import { answerJob } from "./agents/answer-job.ts";
 import { RoomAgents } from "./agents/room-agents.ts";
-import { leaverRooms, roomsOf } from "./leaver-rooms.ts";
+import { leaverRooms } from "./leaver-rooms.ts";
 import { RoomDirectory, type SharedRooms } from "./room-directory.ts";
 import { RoomsOperations } from "./rooms-operations.ts";
 import { RoomsService } from "./rooms-service.ts";
+import { roomsOf } from "./stored-rooms.ts";
 
 interface Needs {
   readonly sessions: Sessions;

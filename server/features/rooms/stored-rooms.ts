@@ -11,7 +11,7 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { currentActor } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isWriteConflict, retryOnConflict } from "../../core/request/resource.ts";
-import { omitUndefined } from "../../core/util/objects.ts";
+import { isRecord, omitUndefined } from "../../core/util/objects.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { isoTime } from "../../core/util/text.ts";
 import { storeActor } from "../settings/config-caller.ts";
@@ -36,6 +36,16 @@ export interface StoredRoomsOptions extends Pick<ModuleContext, "logger" | "now"
 
 /** Delay before the rooms are read again after a failure, in ms. */
 const RETRY_MS = 1000;
+
+/** Returns the rooms that a tenant has stored. */
+export async function roomsOf(store: ConfigStore, tenantId: string): Promise<{ id: string; record: RoomRecord; version: number }[]> {
+  if (!(await store.mayHaveEntries())) return [];
+  const { entries } = await (await store.tenant(tenantId)).contents(roomsNamespace(tenantId));
+  // Other programs can write to the store.
+  return entries.flatMap(({ key, value, version }) =>
+    isRecord(value) ? { id: key, record: value as unknown as RoomRecord, version } : [],
+  );
+}
 
 /**
  * Definitions of a tenant's rooms in the configuration store. Keeps the rooms of this process up to date with the changes of all gateways.

@@ -8,9 +8,9 @@ import type { BackgroundSessions } from "../../../sessions/api/background/backgr
 import type { SessionsService } from "../../../sessions/api/sessions-service.ts";
 import type { OwnerCalls } from "../../../sessions/directory/owner-calls.ts";
 import type { Broadcaster } from "../../../sessions/log/broadcaster.ts";
-import type { ConfigStore } from "../../settings/config-store.ts";
-import { deletedProject, hasProject } from "../../settings/projects/project-checks.ts";
+import { deletedProject } from "../../settings/projects/project-checks.ts";
 import { projectAgent } from "../../settings/projects/project-defaults.ts";
+import type { Settings } from "../../settings/settings-module.ts";
 import type { IntegrationsService } from "../integrations-service.ts";
 import { type Channel, RejectedError } from "./channel.ts";
 import { ConversationStore } from "./conversation-store.ts";
@@ -19,7 +19,7 @@ import { Participants } from "./participants.ts";
 import { ThreadFollowers } from "./thread-followers.ts";
 
 /** Parts of the gateway that conversations use. */
-export interface ConversationParts extends Pick<ModuleContext, "storage" | "logger" | "now"> {
+export interface ConversationParts extends Pick<ModuleContext, "storage" | "logger" | "now">, Pick<Settings, "configStore" | "hasProject"> {
   readonly members: MemberDirectory;
   readonly owners: OwnerCalls;
   readonly broadcaster: Broadcaster;
@@ -27,7 +27,6 @@ export interface ConversationParts extends Pick<ModuleContext, "storage" | "logg
   readonly background: BackgroundSessions;
   readonly proposals: UnattendedProposals;
   readonly catalogues: Catalogues;
-  readonly configStore: ConfigStore;
   /** Learns whether connections work. */
   readonly integrations: Pick<IntegrationsService, "failed" | "worked">;
   /** URL of the gateway; null if it is not known. */
@@ -60,8 +59,7 @@ export function openConversations(
   });
   const { agentType, projectId } = settings;
   const agentOf = async () => {
-    if (projectId !== undefined && !(await hasProject(await parts.configStore.tenant(tenantId), tenantId, projectId)))
-      throw deletedProject("integration");
+    if (projectId !== undefined && !(await parts.hasProject(tenantId, projectId))) throw deletedProject("integration");
     const ofProject = projectId === undefined ? undefined : await projectAgent(parts.configStore, tenantId, projectId);
     return agentType ?? ofProject ?? (await catalogues.of(tenantId)).defaultType();
   };

@@ -56,13 +56,13 @@ export class OfferedSettings {
   /** By tenant, agent type and personal keys, because the models can depend on the key. */
   readonly #cache = new BoundedMap<string, CachedOffer>(MAX_CACHED);
   readonly #ask: (agentType: string, caller: Caller) => Promise<Offer>;
-  /** Tests an agent like `AgentChecks`: the stored one, or that of a trial. */
-  readonly checkTrial: (agentType: string, caller: Caller, trial?: AgentTrial) => Promise<AgentCheck>;
+  /** Tests whether an agent starts, like `AgentChecks`: the stored one, or that of a trial. */
+  readonly checkStart: (agentType: string, caller: Caller, trial?: AgentTrial) => Promise<AgentCheck>;
 
   constructor(options: OfferedSettingsOptions) {
     this.#options = options;
     this.#ask = this.#onWorker("agents.offer", (agentType, caller) => this.#askHere(agentType, caller));
-    this.checkTrial = this.#onWorker("agents.check", (agentType, caller) => options.checks.check(agentType, caller));
+    this.checkStart = this.#onWorker("agents.check", (agentType, caller) => options.checks.check(agentType, caller));
   }
 
   /** Returns the settings of an agent in a new session. @throws GatewayError AGENT_NOT_FOUND, AGENT_UNAVAILABLE */
@@ -96,7 +96,7 @@ export class OfferedSettings {
   /** Tests an agent like `AgentChecks`, and whether it accepts the defaults of its entry. */
   async check(agentType: string, caller: Caller): Promise<AgentCheck> {
     const { catalogues } = this.#options;
-    const result = await this.checkTrial(agentType, caller).catch((error: unknown): AgentCheck => {
+    const result = await this.checkStart(agentType, caller).catch((error: unknown): AgentCheck => {
       if (!(error instanceof GatewayError) || error.code !== "AGENT_UNAVAILABLE") throw error;
       return { ready: false, code: error.code, message: error.message, durationMs: 0 };
     });
