@@ -1,10 +1,11 @@
 import { spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, readFile, realpath, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
+import { bulkhead } from "cockatiel";
 import { type CheckResult, expectedFailures, type Outcome, outcomeOf } from "./expected-failures.ts";
 import { installLlama } from "./llama/install.ts";
 import { parseOptions, USAGE, type VerifyOptions } from "./options.ts";
@@ -99,9 +100,11 @@ if (problem !== null) {
 if (options.isSandboxed && spawnSync("bwrap", ["--version"]).status !== 0) cannotRun("Install bubblewrap, or add --no-sandbox.");
 await install(options);
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => interruption.abort());
-// The agents mostly wait for their model, so they run side by side. llama.cpp needs all cores.
+// The agents wait for their model half of the time. More than two for each core miss the gateway's time limits.
+const slots = bulkhead(2 * availableParallelism(), Number.POSITIVE_INFINITY);
+// llama.cpp needs all cores.
 for (const group of Map.groupBy(options.checks, ([target]) => target === "llama.cpp").values()) {
-  await Promise.all(group.map(([target, checks]) => verify(target, checks, options)));
+  await Promise.all(group.map(([target, checks]) => slots.execute(() => verify(target, checks, options))));
   if (interruption.signal.aborted) cannotRun("Interrupted.");
 }
 if (options.isComplete && counts.FAILED === 0) await writeTable();
