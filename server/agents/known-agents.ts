@@ -338,6 +338,8 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     resumedModelNotice: "but is resuming with",
     discardsCommandContext: true,
     missingMcpTransports: ["sse"],
+    // Otherwise a turn lacks the tools of each server that needs more than a second to start.
+    sessionMeta: { mcpStartupAwaitTimeoutMs: 60_000 },
     commandVariable: "CODEX_THREAD_ID",
     signIn: { methods: ["chat-gpt-device-code"] },
     failureNotification: { params: { update: { _meta: { codex: { threadStatus: { type: "systemError" } } } } } },

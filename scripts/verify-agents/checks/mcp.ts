@@ -9,12 +9,15 @@ import type { Checks } from "./check.ts";
 /** Lifetime of the access tokens of the server with OAuth. */
 const TOKEN_SECONDS = 4;
 
+/** A server that starts as slowly as one that `npx` runs. */
+const SLOW_PROGRAM = { ...REVEAL_PROGRAM, env: { ...REVEAL_PROGRAM.env, START_MS: "5000" } };
+
 /** Checks of MCP servers. The result of each server has its name. */
 export const MCP_CHECKS: Checks = {
   async "uses MCP servers over stdio, HTTP and, if it has that, SSE"(session, rig) {
     const { http, sse, close } = await serveReveal();
     try {
-      await add(session, rig, "stdio", REVEAL_PROGRAM);
+      await add(session, rig, "stdio", SLOW_PROGRAM);
       await add(session, rig, "http", http);
       const hasSse = await add(session, rig, "sse", sse).then(
         () => true,
@@ -28,7 +31,7 @@ export const MCP_CHECKS: Checks = {
 
   async "gets a new MCP server during a session, and names one that fails"(session, rig) {
     await session.run();
-    await add(session, rig, "stdio", REVEAL_PROGRAM);
+    await add(session, rig, "stdio", SLOW_PROGRAM);
     await add(session, rig, "broken", { command: "no-such-program" });
     const { events } = await assertCalls(session, ["stdio"]);
     assert.deepEqual(

@@ -3,6 +3,7 @@ import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { createInterface } from "node:readline";
 import { json } from "node:stream/consumers";
+import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import type { McpServerConfig } from "../../../../generated/gateway/types.ts";
 
@@ -68,6 +69,7 @@ function answerTo({ id, method = "", params }: Message, transport: string): stri
 if (process.argv[1] === REVEAL_PROGRAM.args[0]) {
   const token = process.env["MCP_TOKEN"];
   if (token !== MCP_TOKEN) throw new Error(`The token ${token} is wrong.`);
+  await delay(Number(process.env["START_MS"] ?? 0));
   createInterface({ input: process.stdin }).on("line", (line) => {
     const answer = answerTo(JSON.parse(line) as Message, "stdio");
     if (answer !== null) process.stdout.write(`${answer}\n`);
