@@ -58,13 +58,30 @@ export function asEcho(observed: readonly Observed[], { agent }: Rig): Observed[
 export function asPlayback(observed: readonly Observed[], rig: Rig): Observed[] {
   return withFields(observed, (name, value, { type = "run_turn" }) => {
     if (name === "agentType" && value === rig.agent) return "scripted";
-    return name === "text" && type === "run_turn" && String(value).includes("[script-") ? playback(rig, String(value)) : value;
+    // In the Agent Client Protocol, a prompt is a block of the type `text`.
+    const isPrompt = name === "text" && (type === "run_turn" || type === "text");
+    return isPrompt && String(value).includes("[script-") ? playback(rig, String(value)) : value;
   });
 }
 
 /** Returns a prompt for which the agent asks to run a command. */
 export function commandPrompt({ model }: Rig, text = "Create a file", run = "git init -q new"): string {
   return `${text} ${model.script([{ run, leavesSandbox: true }, { say: "Finished." }])}`;
+}
+
+/** Returns a prompt for which the agent asks to write `notes.txt`. */
+export function writingPrompt(rig: Rig): string {
+  return commandPrompt(rig, "write notes.txt one", "printf one > notes.txt");
+}
+
+/** Returns a prompt that the agent answers without tools. */
+export function plainPrompt({ model }: Rig): string {
+  return `Continue ${model.script([{ say: "Continued." }])}`;
+}
+
+/** Returns a prompt whose requests the model rejects, however often the agent repeats them. */
+export function failingPrompt({ model }: Rig): string {
+  return `Fail ${model.scriptByRequest(() => ({ fail: "The request is invalid." }))}`;
 }
 
 /** Returns a prompt that the model repeats, including the marker of its script. */
@@ -95,6 +112,18 @@ async function askForPermissions(url: string, { agent, askingMode, model }: Rig)
     if (!hasAsked) throw new Error("The agent did not ask for permission.");
   }
   client.close();
+  return packageName("clients/typescript");
+}
+
+/** Runs a turn that fails, and one that completes. */
+export async function failAndContinue(url: string, rig: Rig): Promise<string> {
+  const client = new DiminuendoClient({ url });
+  await client.connect();
+  const session = await client.join((await client.createSession({ agentType: rig.agent })).session.id, { afterSeq: 0 });
+  const failed = await (await session.runTurn(failingPrompt(rig))).ended;
+  await (await session.runTurn(plainPrompt(rig))).ended;
+  client.close();
+  if (failed.type !== "turn_error") throw new Error("The turn did not fail.");
   return packageName("clients/typescript");
 }
 

@@ -3,8 +3,6 @@ import { mkdtemp } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { client as acpClient, methods } from "@agentclientprotocol/sdk";
-import { createWebSocketStream } from "@agentclientprotocol/sdk/experimental/ws-client";
 import { buildGo, buildJava } from "../../clients/testing/toolchains.ts";
 import { DiminuendoClient } from "../../clients/typescript/src/index.ts";
 import { ConditionWaiter } from "../../conformance/clients/condition-waiter.ts";
@@ -106,16 +104,6 @@ export async function withAcpx(url: string, agentType = "coding-agent", prompt =
   const bridge = `"${process.execPath}" "${CLI}" acp --url ${url} --agent ${agentType}`;
   await run(process.execPath, [join(ROOT, "node_modules/acpx/dist/cli.js"), "--agent", bridge, "--approve-all", "exec", prompt]);
   return `${packageName("node_modules/acpx")}, through the command acp of ${packageName(".")}`;
-}
-
-export async function withAcpSdk(url: string): Promise<string> {
-  const connection = acpClient({ name: "recorder" }).connect(createWebSocketStream(`${url.replace(/^http/, "ws")}/acp`));
-  const { initialize, session } = methods.agent;
-  await connection.agent.request(initialize, { protocolVersion: 1 });
-  const { sessionId } = await connection.agent.request(session.new, { cwd: "/project", mcpServers: [], _meta: { agentType: "echo" } });
-  await connection.agent.request(session.setTitle, { sessionId, title: "Fix the login" });
-  connection.close();
-  return packageName("node_modules/@agentclientprotocol/sdk");
 }
 
 /** Runs two turns, with a reload between them. The SDK creates the session. */

@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { homedir } from "node:os";
 import { join } from "node:path";
 import type { Observed } from "../../conformance/record/relay/recording.ts";
 import type { JsonObject, TraceHeader } from "../../conformance/trace/format.ts";
@@ -30,6 +31,8 @@ export interface Conversation extends Pick<TraceHeader, "env" | "nodes"> {
   /** True if the client sends tokens. Without an agent, it then gets its own tenant on a gateway of the suite. */
   readonly authenticates?: boolean;
   readonly isPortable?: boolean;
+  /** True if the frames that `adapt` keeps have a fixed order. A replay then passes over all others. */
+  readonly isOrdered?: boolean;
   /** Responses that a client of REST awaits. If present, the trace keeps only the essentials of all responses. */
   readonly awaited?: readonly AwaitedResponse[];
   /** Talks to the recorder at `url`. Returns the name and version of the client. */
@@ -72,4 +75,20 @@ export function withReceivedFields(observed: readonly Observed[], names: readonl
     }
     return { ...one, frame };
   });
+}
+
+/** Removes the folder in which an ACP client has worked. */
+export function withoutFolder(observed: readonly Observed[]): Observed[] {
+  return withFields(observed, (name, value) => {
+    if (name === "folderId" || name === "inPlace") return undefined;
+    return typeof value === "string" ? value.replaceAll(homedir(), "/project") : value;
+  });
+}
+
+/** Waits for a call that has to fail. @throws Error if it succeeds */
+export function rejection(call: Promise<unknown>): Promise<void> {
+  return call.then(
+    (result) => Promise.reject(new Error(`Expected an error, but received ${JSON.stringify(result)}.`)),
+    () => undefined,
+  );
 }

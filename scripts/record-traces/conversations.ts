@@ -1,20 +1,10 @@
-import { homedir } from "node:os";
-import type { Observed } from "../../conformance/record/relay/recording.ts";
 import { session } from "../../conformance/record/testing/conversations.ts";
-import { agentConversations, asEcho, asPlayback, commandPrompt, repeatedPrompt } from "./agents.ts";
-import {
-  PYTHON_WITH_AGENT,
-  withAcpSdk,
-  withAcpx,
-  withCli,
-  withConsole,
-  withDriver,
-  withPython,
-  withToken,
-  withTypeScript,
-} from "./clients.ts";
+import { ACP_CONVERSATIONS } from "./acp.ts";
+import { agentConversations, asEcho, asPlayback, commandPrompt, failAndContinue, repeatedPrompt, writingPrompt } from "./agents.ts";
+import { PYTHON_WITH_AGENT, withAcpx, withCli, withConsole, withDriver, withPython, withToken, withTypeScript } from "./clients.ts";
 import { CONCORDANCE_CONVERSATIONS } from "./concordance.ts";
-import { type Conversation, packageName, withFields, withReceivedFields } from "./conversation.ts";
+import { CONFIG_CONVERSATIONS } from "./config.ts";
+import { type Conversation, packageName, withoutFolder, withReceivedFields } from "./conversation.ts";
 import { REST_FLOWS } from "./rest-flows.ts";
 
 /** The sources of the recorded traces of the conformance suite. */
@@ -61,13 +51,6 @@ export const CONVERSATIONS: readonly Conversation[] = [
     adapt: withoutFolder,
   },
   {
-    id: "acp/recorded/title",
-    trace: "An ACP client creates a session, and gives it a title.",
-    covers: ["ACP-SESSION-4"],
-    run: withAcpSdk,
-    adapt: withoutFolder,
-  },
-  {
     id: "acp/recorded/acpx-claude",
     trace: "An ACP client prompts Claude Code, which repeats the prompt.",
     covers: ["ACP-RPC-2", "ACP-PROMPT-1"],
@@ -94,8 +77,17 @@ export const CONVERSATIONS: readonly Conversation[] = [
     covers: ["WS-REPLY-1", "WS-STEER-1", "WS-STOP-TURN-1"],
     agent: "claude",
     isPortable: true,
-    run: (url, { rig }) =>
-      withPython(url, PYTHON_WITH_AGENT, commandPrompt(rig, "write notes.txt one", "printf one > notes.txt"), commandPrompt(rig)),
+    run: (url, { rig }) => withPython(url, PYTHON_WITH_AGENT, writingPrompt(rig), commandPrompt(rig)),
+    adapt: asPlayback,
+  },
+  {
+    id: "gateway/recorded/claude-failure",
+    trace: "A turn fails, because the model rejects the requests of Claude Code. The next turn completes.",
+    covers: ["WS-AGENT-1", "WS-TURN-11"],
+    // Codex reports a failure in its own extension, which the gateway does not accept from the test agent.
+    agent: "claude",
+    isPortable: true,
+    run: (url, { rig }) => failAndContinue(url, rig),
     adapt: asPlayback,
   },
   {
@@ -108,6 +100,8 @@ export const CONVERSATIONS: readonly Conversation[] = [
   },
   ...agentConversations("claude"),
   ...agentConversations("codex"),
+  ...ACP_CONVERSATIONS,
+  ...CONFIG_CONVERSATIONS,
   ...CONCORDANCE_CONVERSATIONS,
   ...REST_FLOWS,
   serviceConversation("Go", "claude"),
@@ -124,12 +118,4 @@ function serviceConversation(language: "Go" | "Java", agent: "claude" | "codex")
     run: (url, { rig }) => withDriver(url, language, { agentType: agent, text: repeatedPrompt(rig, `Hello from ${language}`) }),
     adapt: asEcho,
   };
-}
-
-/** Removes the folder in which an ACP client has worked. */
-function withoutFolder(observed: readonly Observed[]): Observed[] {
-  return withFields(observed, (name, value) => {
-    if (name === "folderId" || name === "inPlace") return undefined;
-    return typeof value === "string" ? value.replaceAll(homedir(), "/project") : value;
-  });
 }

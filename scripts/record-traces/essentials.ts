@@ -3,7 +3,7 @@ import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { findOperation } from "../../conformance/monitors/rest-shape.ts";
 import type { Observed } from "../../conformance/record/relay/recording.ts";
 import type { Json, JsonObject } from "../../conformance/trace/format.ts";
-import { isObject, objectMembers } from "../../conformance/trace/match.ts";
+import { isObject, match, objectMembers } from "../../conformance/trace/match.ts";
 import { jsonOrText } from "../../conformance/wire/body.ts";
 
 /*
@@ -16,6 +16,9 @@ export interface AwaitedResponse {
   readonly endpoint: string;
   readonly pattern: Json;
 }
+
+/** The endpoint whose response a client follows as a stream. */
+export const EVENT_STREAM = "Sessions.events";
 
 /** Matches IDs, hashes and secrets. */
 const OPAQUE = /^[\w.~-]{8,}$/;
@@ -36,8 +39,8 @@ export function essentialObservations(
   const issued = new Set<string>();
   const kept = observed.flatMap((one, index): Observed[] => {
     if (one.kind === "received") {
-      const frame = filtered(one.frame, (name) => ["event", "text", "finalText"].includes(name)) ?? null;
-      return TURN_EVENTS.includes(objectMembers(frame)["event"]) ? [{ ...one, frame }] : [];
+      const frame = essentialEvent(one.frame, awaited);
+      return frame === undefined ? [] : [{ ...one, frame }];
     }
     if (one.kind !== "request") return [one];
     if ((one.method === "GET" || one.answer.status === ACCEPTED) && requests[index + 1] === requests[index]) return [];
@@ -58,9 +61,14 @@ export function essentialObservations(
   return JSON.parse(issued.values().reduce((text, value) => text.replaceAll(value, randomUUID()), JSON.stringify(kept)));
 }
 
-/** Lets a step pass over the omitted events and items of lists, and poll as the client did. */
-export function essentialStep(protocol: ProtocolModel, { receive, ...step }: JsonObject, awaited: readonly AwaitedResponse[]): JsonObject {
-  if (receive !== undefined) return { ...step, until: receive };
+/** Lets a step pass over the omitted frames. */
+export function passingStep(step: JsonObject): JsonObject {
+  const { receive, from: _from, ...rest } = step;
+  return receive === undefined ? step : { ...rest, until: receive };
+}
+
+/** Lets a step pass over the omitted items of lists, and poll as the client did. */
+export function essentialStep(protocol: ProtocolModel, step: JsonObject, awaited: readonly AwaitedResponse[]): JsonObject {
   const { request, answer } = step;
   if (!isObject(request)) return step;
   const polls = request["method"] === "GET" && patternsFor(protocol, { method: "GET", path: String(request["path"]) }, awaited).length > 0;
@@ -80,6 +88,16 @@ export function filtered(value: Json, keeps: (name: string, value: Json) => bool
   });
   if (entries.length === 0) return undefined;
   return Array.isArray(value) ? entries.map(([, one]) => one) : Object.fromEntries(entries);
+}
+
+/** Keeps the events of a stream that the client awaits, or else the start and the end of turns. */
+function essentialEvent(frame: Json, awaited: readonly AwaitedResponse[]): Json | undefined {
+  const { event = null, data } = objectMembers(frame);
+  const patterns = awaited.filter(({ endpoint }) => endpoint === EVENT_STREAM).map(({ pattern }) => pattern);
+  if (patterns.length === 0)
+    return TURN_EVENTS.includes(event) ? filtered(frame, (name) => ["event", "text", "finalText"].includes(name)) : undefined;
+  const expected = fieldsOf(patterns.filter((pattern) => match(pattern, data, new Map()).length === 0));
+  return expected.length === 0 ? undefined : filtered(frame, (name, value) => name === "event" || expected.includes(`${name}=${value}`));
 }
 
 /** Lists the scalar fields at any depth as `name=value`. */

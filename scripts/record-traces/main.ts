@@ -19,8 +19,9 @@ const writtenAt = (id: string) =>
   statSync(join(needsService(id) ? RECORDINGS : TRACES, `${id}.ndjson`), { throwIfNoEntry: false })?.mtimeMs;
 const ids = process.argv.length > 2 ? process.argv.slice(2) : all.filter((id) => writtenAt(id) === undefined);
 const before = ids.map(writtenAt);
+const needsAgents = CONVERSATIONS.some(({ id, agent }) => ids.includes(id) && agent !== undefined);
 const problem = ids.every((id) => all.includes(id))
-  ? (isolationProblem() ?? (installPrograms() ? null : "Cannot install the agents."))
+  ? (isolationProblem() ?? (!needsAgents || installPrograms() ? null : "Cannot install the agents."))
   : `Usage: npm run conformance:record -- [ID…]\n\n${all.join("\n")}`;
 if (problem !== null) {
   console.error(problem);

@@ -21,7 +21,7 @@ import { Rig } from "../verify-agents/rig/rig.ts";
 import { agentTitle } from "./agents.ts";
 import type { Conversation } from "./conversation.ts";
 import { CONVERSATIONS } from "./conversations.ts";
-import { essentialObservations, essentialStep } from "./essentials.ts";
+import { essentialObservations, essentialStep, passingStep } from "./essentials.ts";
 
 /* The isolated process of `main.ts`. Its exit ends all processes of its namespace. */
 
@@ -74,7 +74,8 @@ async function record(conversation: Conversation, rig: Rig, servers: TargetServe
   const [header, ...steps] = lines.split("\n").map((line) => JSON.parse(line));
   // Concordance's client finds the leader itself, and forbids forwarding.
   for (const { open } of steps) if (open?.service === "concordance") open.node = "leader";
-  const kept = awaited ? steps.map((step) => essentialStep(spec[service], step, awaited)) : steps;
+  const reduced = awaited ? steps.map((step) => essentialStep(spec[service], step, awaited)) : steps;
+  const kept = awaited || conversation.isOrdered ? reduced.map(passingStep) : reduced;
   let text = [{ ...header, env, nodes }, ...kept].map((line) => `${JSON.stringify(line)}\n`).join("");
   for (const [name, value] of Object.entries(names)) for (const one of spellingsOf(value)) text = text.replaceAll(one, reference(name));
   return text;

@@ -8,8 +8,9 @@ import { readSpec } from "../../conformance/spec/spec.ts";
 import { expand } from "../../conformance/trace/expand.ts";
 import type { Json, JsonObject } from "../../conformance/trace/format.ts";
 import { match, objectMembers, type Variables } from "../../conformance/trace/match.ts";
-import { asEcho, asPlayback, commandPrompt, repeatedPrompt } from "./agents.ts";
+import { asEcho, asPlayback, commandPrompt, repeatedPrompt, writingPrompt } from "./agents.ts";
 import { type Conversation, packageName, type Scene, TIMEOUT_MS } from "./conversation.ts";
+import { EVENT_STREAM } from "./essentials.ts";
 
 /** An entry of `rest-flows.yaml`, which describes the format. */
 interface Flow extends Pick<Conversation, "trace" | "agent" | "env" | "reachesLimit"> {
@@ -38,18 +39,19 @@ export const REST_FLOWS: readonly Conversation[] = flows
     covers: ["REST-FLOW-1"],
     authenticates: true,
     awaited: calls.flatMap(([endpoint, { until }]) => (until === undefined ? [] : [{ endpoint, pattern: until }])),
-    adapt: flow.reachesLimit || JSON.stringify(calls).includes("{commandPrompt}") ? asPlayback : asEcho,
+    adapt: flow.reachesLimit || /\{(command|writing)Prompt\}/.test(JSON.stringify(calls)) ? asPlayback : asEcho,
     run: (url, scene) => performWithAgent(calls, url, scene),
   }));
 
 async function performWithAgent(calls: readonly Call[], url: string, { rig, names, token }: Scene): Promise<string> {
   const variables: Variables = new Map(Object.entries(names));
   for (const call of calls) {
-    const [endpoint, { whenBusy }] = call;
+    const [endpoint, { whenBusy, permissions }] = call;
     variables.set("repeatedPrompt", repeatedPrompt(rig, "Hello")).set("commandPrompt", commandPrompt(rig));
+    variables.set("writingPrompt", writingPrompt(rig));
+    const mayAsk = endpoint === "Turns.run" ? permissions !== undefined : endpoint === "Sessions.runTurn" && whenBusy === undefined;
     // This bypasses the recorder, since the test agent has no modes.
-    if (endpoint === "Sessions.runTurn" && rig.askingMode && whenBusy === undefined)
-      await rig.client.setMode({ sessionId: String(variables.get("sessionId")), modeId: rig.askingMode });
+    if (mayAsk && rig.askingMode) await rig.client.setMode({ sessionId: String(variables.get("sessionId")), modeId: rig.askingMode });
     await perform(call, url, token, variables);
   }
   return packageName("clients/typescript");
@@ -61,9 +63,14 @@ export async function perform([endpoint, fields]: Call, url: string, token: Scen
   if (operation === undefined) throw new Error(`The spec has no endpoint ${endpoint}.`);
   const { as = "owner", until = { $is: "any" }, ...given } = objectMembers(expand(fields, variables, new Map()));
   const client = new RestClient({ url, token: await token(String(as)) });
+  const fail = (reason: string) => Promise.reject(new Error(`${endpoint}: ${reason}`));
+  if (endpoint === EVENT_STREAM) {
+    const events = client.follow(String(variables.get("sessionId")), { afterSeq: 0 }, { signal: AbortSignal.timeout(TIMEOUT_MS) });
+    for await (const event of events) if (match(until, event as unknown as Json, variables).length === 0) return;
+    return fail("The stream has ended without the event.");
+  }
   const resource = Reflect.get(client, operation.resource.charAt(0).toLowerCase() + operation.resource.slice(1));
   const input = inputOf(operation, given, variables);
-  const fail = (reason: string) => Promise.reject(new Error(`${endpoint}: ${reason}`));
   for (const deadline = Date.now() + TIMEOUT_MS; ; await setTimeout(POLL_MS)) {
     const response = await resource[operation.name](input).then(undefined, (error: Error) => fail(error.message));
     const body: Json = response.body instanceof Response ? await response.body.text() : response.body;

@@ -1,4 +1,4 @@
-# The calls that the TypeScript SDK makes for the traces in rest/recorded. A flow with turns names a real agent.
+# The calls that the TypeScript SDK makes for the traces in rest/recorded. A flow with `agent` runs its turns with that real agent.
 #
 # A call names an endpoint of the spec, with its parameters and the fields of its body. A required parameter defaults to its last value,
 # or to the ID of the item that was created last. These fields are special:
@@ -8,7 +8,10 @@
 #   body             the whole body, if a field has the name of a parameter
 #   bytes, fileName  a body that is not JSON
 #
-# The agent repeats ${repeatedPrompt}, and asks for a permission after ${commandPrompt}. A flow uses only one of the two.
+# Sessions.events follows the stream of the session from its start, until an event matches.
+#
+# The agent repeats ${repeatedPrompt}. It asks for a permission after ${commandPrompt}, and after ${writingPrompt}, which writes notes.txt.
+# A flow with ${repeatedPrompt} uses neither of the others.
 # In a flow with `reachesLimit`, the agent reports its usage limit instead.
 #
 # A flow with `service` is written to conformance/recordings/services instead. services.manual.test.ts starts its service, sets further
@@ -302,6 +305,54 @@ pauses:
     - SessionQueue.list: { until: { pause: { reason: usageLimit } } }
     - SessionPauses.resume: { agentType: echo }
     - Sessions.read: { until: { agentType: echo } }
+
+landing:
+  trace: An agent writes a file, which is tested and landed. A new session on the repository has it.
+  agent: claude
+  calls:
+    - Repositories.create: { kind: folder, location: "${repositoryFolder}", testCommand: test -f notes.txt }
+    - Sessions.create: { agentType: claude, name: Notes, source: { repositoryId: "${repositoryId}" } }
+    - Sessions.read: { until: { source: { state: ready } } }
+    - Turns.run: { sessionId: "${sessionId}", text: "${writingPrompt}", permissions: allow, until: { changedFiles: [{ path: notes.txt }] } }
+    - SessionTests.run
+    - SessionTests.read: { until: { status: passed } }
+    - Sessions.events: { until: { type: tests.updated, status: passed } }
+    - Landings.create: { commitMessage: Add notes }
+    - Landings.read: { until: { state: landed, subject: Add notes } }
+    - Sessions.events: { until: { type: landing.updated, landing: { state: landed } } }
+    - Landings.list: { sessionId: "${sessionId}", until: { items: [{ state: landed }] } }
+    - Sessions.read: { until: { archived: true } }
+    - Sessions.create: { agentType: echo, name: Next, source: { repositoryId: "${repositoryId}" } }
+    - Sessions.read: { until: { source: { state: ready } } }
+    - SessionFiles.content: { path: notes.txt, until: { content: one } }
+
+waiting-landing:
+  trace: A landing waits for a base whose tests fail. It is retried and stopped.
+  calls:
+    - Repositories.create: { kind: folder, location: "${repositoryFolder}", testCommand: grep -q two value }
+    - Sessions.create: { agentType: scripted, name: Waiting, source: { repositoryId: "${repositoryId}" } }
+    - Sessions.read: { until: { source: { state: ready } } }
+    - SessionFiles.save: { path: notes.txt, ifNoneMatch: "*", bytes: One }
+    - Landings.create: { commitMessage: Add notes }
+    - Landings.read: { until: { state: waiting, reason: base_fails } }
+    - Landings.retry
+    - Landings.read: { until: { state: waiting, reason: base_fails, steps: { $has: [{ kind: rerun }] } } }
+    - Landings.stop: { until: { state: stopped } }
+
+held-landing:
+  trace: The work of a task is held, because its reviewer gives no valid answer. It is reviewed again, rejected, and then approved.
+  calls:
+    - Repositories.create: { kind: folder, location: "${repositoryFolder}", testCommand: sh tests/value.sh }
+    - Sessions.create: { agentType: scripted, name: Held, source: { repositoryId: "${repositoryId}" } }
+    - Sessions.read: { until: { source: { state: ready } } }
+    - Landings.create: { task: write notes.txt one, reviewer: echo }
+    - Landings.read: { until: { state: held, reason: unread } }
+    - Landings.review: { reviewer: echo }
+    - Landings.read: { until: { state: held, reason: unread } }
+    - Landings.reject: { comment: "Add another file.\nwrite more.txt two" }
+    - Landings.read: { until: { state: held, reason: unread, steps: { $has: [{ kind: rejected }] } } }
+    - Landings.approve
+    - Landings.read: { until: { state: landed } }
 
 github:
   trace: An owner connects GitHub and files an issue. The work of a session becomes a pull request, which is reviewed and merged.
