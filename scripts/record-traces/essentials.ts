@@ -24,8 +24,8 @@ export const EVENT_STREAM = "Sessions.events";
 const OPAQUE = /^[\w.~-]{8,}$/;
 const MIN_SECRET_LENGTH = 16;
 const ACCEPTED = 202;
-/** A landing or a comparison can exceed the default timeout of a step on a busy machine. */
-const POLL_LIMIT_MS = 60_000;
+/** On a busy machine, a landing with a task, its tests and a review takes more than a minute. */
+export const POLL_LIMIT_MS = 180_000;
 const TURN_EVENTS: readonly unknown[] = ["turn_started", "turn_complete"];
 
 /** Reduces the responses, and keeps only the last request of each poll. */

@@ -10,7 +10,7 @@ import type { Json, JsonObject } from "../../conformance/trace/format.ts";
 import { match, objectMembers, type Variables } from "../../conformance/trace/match.ts";
 import { asEcho, asPlayback, commandPrompt, repeatedPrompt, writingPrompt } from "./agents.ts";
 import { type Conversation, packageName, type Scene, TIMEOUT_MS } from "./conversation.ts";
-import { EVENT_STREAM } from "./essentials.ts";
+import { EVENT_STREAM, POLL_LIMIT_MS } from "./essentials.ts";
 
 /** An entry of `rest-flows.yaml`, which describes the format. */
 interface Flow extends Pick<Conversation, "trace" | "agent" | "env" | "reachesLimit"> {
@@ -71,7 +71,7 @@ export async function perform([endpoint, fields]: Call, url: string, token: Scen
   }
   const resource = Reflect.get(client, operation.resource.charAt(0).toLowerCase() + operation.resource.slice(1));
   const input = inputOf(operation, given, variables);
-  for (const deadline = Date.now() + TIMEOUT_MS; ; await setTimeout(POLL_MS)) {
+  for (const deadline = Date.now() + POLL_LIMIT_MS; ; await setTimeout(POLL_MS)) {
     const response = await resource[operation.name](input).then(undefined, (error: Error) => fail(error.message));
     const body: Json = response.body instanceof Response ? await response.body.text() : response.body;
     const { id } = objectMembers(body);
