@@ -1,4 +1,5 @@
 import { parseArgs } from "node:util";
+import { withNearestOption } from "../../packages/text-files/nearest-option.ts";
 import { UsageError } from "./errors.ts";
 
 /** An option of a command, with its help. */
@@ -41,7 +42,8 @@ export function parseArguments<const Own extends Options>(args: readonly string[
     const { values, positionals } = parseArgs({ args: [...args], options: Object.fromEntries(typed), allowPositionals });
     return { values: values as GivenValues<Own>, positionals };
   } catch (error) {
-    throw new UsageError((error as Error).message.replace(/ To specify a positional argument .*/s, ""));
+    const message = (error as Error).message.replace(/ To specify a positional argument .*/s, "");
+    throw new UsageError(withNearestOption(message, Object.keys(options)));
   }
 }
 

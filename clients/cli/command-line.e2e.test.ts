@@ -8,7 +8,7 @@ import { checkUrl } from "./arguments.ts";
 import { type CommandLine, readCommandLine } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";
 import { UsageError } from "./errors.ts";
-import { helpHint, helpOf, helpOfAll, overview } from "./help.ts";
+import { helpHint, helpOf, helpOfAll, overview, unknownCommand } from "./help.ts";
 import { DIMINUENDO } from "./testing/bridge-process.ts";
 
 const ID = "126cc517-ba80-4473-b59d-b0de11420f13";
@@ -42,7 +42,8 @@ test("listing the commands does not load the SDK's clients", () => {
 test.each([
   ["sessions show", [], /SESSION is missing/],
   ["run", ["Write", "a", "text"], /Unexpected argument: a\. Quote/],
-  ["run", ["x", "--aprove"], /--aprove/],
+  ["run", ["x", "--aprove"], /^Unknown option '--aprove'\. Did you mean --approve\?$/],
+  ["sessions list", ["--limt=3"], /^Unknown option '--limt'\. Did you mean --limit\?$/],
   ["sessions list", ["s"], /Unexpected argument 's'/],
   ["sessions export", [ID, "--format", "pdf"], /--format must be one of markdown, jsonl/],
   ["sessions show", [""], /SESSION must be the ID of a session/],
@@ -77,6 +78,22 @@ test("the first help fits a screen, and names the first word of every command", 
   expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
   const named = lines.slice(1, -5).flatMap((line) => (line.startsWith("    ") ? line.match(/[\w-]+/g) : line.match(/(?<=^ {2})\S+/)) ?? []);
   expect(new Set(named)).toEqual(new Set(COMMANDS.map(({ name }) => name.split(" ")[0])));
+});
+
+test("a pipe gets the first help too, and with --all the commands in alphabetical order", () => {
+  const help = (...args: string[]) => execFileSync(process.execPath, [DIMINUENDO, "--help", ...args], { encoding: "utf8" });
+  expect(help()).toBe(overview());
+  expect(help("--all").match(/(?<=^ {2})[a-z][a-z-]*( [a-z][a-z-]*)*/gm)).toEqual(COMMANDS.map(({ name }) => name).sort());
+});
+
+test.each([
+  ["", "sesions", "Unknown command: sesions. Did you mean sessions?"],
+  ["", "--verison", "Unknown command: --verison. Did you mean --version?"],
+  ["sessions", "lsit", "Unknown command: sessions lsit. Did you mean sessions list?"],
+  ["operator", "domain", "Unknown command: operator domain. Did you mean operator domains?"],
+  ["", "xyzzy", "Unknown command: xyzzy."],
+])("in the group %j, %s is answered with: %s", (group, word, message) => {
+  expect(unknownCommand(group, word)).toBe(`${message}\n${helpHint(group)}`);
 });
 
 test("help fits narrow terminals and loses no word", () => {

@@ -1,3 +1,4 @@
+import { nearestName } from "../../packages/text-files/nearest-name.ts";
 import { wrap } from "../../packages/text-files/wrap-text.ts";
 import type { Command } from "./command.ts";
 import { COMMANDS } from "./commands.ts";
@@ -41,9 +42,12 @@ ${rows(more, width)}
 `;
 }
 
-/** Returns the help of all commands, or of those whose name begins with a word. Pure. @param width columns of the terminal */
+/** Lists all commands alphabetically, or those whose name begins with a word. Pure. @param width columns of the terminal */
 export function helpOfAll(group = "", width = Number.POSITIVE_INFINITY): string {
-  const commands = COMMANDS.filter(({ name }) => group === "" || name.startsWith(`${group} `));
+  const commands =
+    group === ""
+      ? COMMANDS.toSorted((one, other) => (one.name < other.name ? -1 : 1))
+      : COMMANDS.filter(({ name }) => name.startsWith(`${group} `));
   const listed = commands.map((command) => [synopsisOf(command).slice(group === "" ? 0 : group.length + 1), command.about] as const);
   const codes = EXIT_MEANINGS.map(([code, meaning]) => [String(code), meaning.replaceAll("`", "")] as const);
   return `Usage: diminuendo ${group === "" ? "" : `${group} `}COMMAND [options]
@@ -80,6 +84,14 @@ export function helpHint(name: string): string {
   const command = COMMANDS.find((candidate) => candidate.name === name);
   if (command !== undefined) return `Usage: diminuendo ${synopsisOf(command)} ${flagsOf(command)}\n--help explains the options.\n`;
   return `Usage: diminuendo ${name === "" ? "" : `${name} `}COMMAND [options]\n--help lists the commands.\n`;
+}
+
+/** Returns the error for a word that is no command of a group, with the nearest one that is. Pure. */
+export function unknownCommand(group: string, word: string): string {
+  const prefix = group === "" ? "" : `${group} `;
+  const words = COMMANDS.flatMap(({ name }) => (name.startsWith(prefix) ? name.slice(prefix.length).replace(/ .*/, "") : []));
+  const nearest = nearestName(word, [...new Set(words), "--help", ...(group === "" ? ["--version"] : [])]);
+  return `Unknown command: ${prefix}${word}.${nearest === undefined ? "" : ` Did you mean ${prefix}${nearest}?`}\n${helpHint(group)}`;
 }
 
 function synopsisOf({ name, arguments: known = [] }: Command): string {

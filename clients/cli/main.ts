@@ -9,7 +9,7 @@ import { EXIT, type ExitCode } from "./exit-codes.ts";
 import type { Clients } from "./gateway/clients.ts";
 import { guardLocalGateway, userDataFolder, withLocalGateway, workingTreeOf } from "./gateway/local-gateway.ts";
 import { prepareNetwork } from "./gateway/proxy.ts";
-import { helpHint, helpOf, helpOfAll, overview } from "./help.ts";
+import { helpHint, helpOf, helpOfAll, overview, unknownCommand } from "./help.ts";
 import { endAfter, printMessage, printResult } from "./output.ts";
 import { withSessionIds } from "./session-arguments.ts";
 
@@ -105,15 +105,13 @@ function helpWithout(args: readonly string[]): ExitCode {
   const groups = args.map((_, index) => args.slice(0, index + 1).join(" "));
   const group = groups.findLast((words) => groupsOf(COMMANDS).includes(words)) ?? "";
   const unknown = args[group === "" ? 0 : group.split(" ").length] ?? "";
-  // Programs read the commands from a pipe, which therefore gets all of them.
-  const help = ({ isTTY, columns }: NodeJS.WriteStream) =>
-    isTTY && group === "" && !args.includes("--all") ? overview(columns) : helpOfAll(group, columns);
+  const help = ({ columns }: NodeJS.WriteStream) =>
+    group === "" && !args.includes("--all") ? overview(columns) : helpOfAll(group, columns);
   if (HELP_WORDS.includes(unknown)) {
     process.stdout.write(help(process.stdout));
     return EXIT.done;
   }
-  const problem = `Unknown command: ${group === "" ? "" : `${group} `}${unknown}.\n${helpHint(group)}`;
-  process.stderr.write(unknown === "" ? help(process.stderr) : problem);
+  process.stderr.write(unknown === "" ? help(process.stderr) : unknownCommand(group, unknown));
   return EXIT.usage;
 }
 

@@ -1,4 +1,5 @@
 import { parseArgs } from "node:util";
+import { withNearestOption } from "../../packages/text-files/nearest-option.ts";
 
 /** An option of a command. One without a value is a switch. */
 export interface Option {
@@ -131,6 +132,6 @@ function parsed(command: CommandSyntax, args: readonly string[]) {
       allowPositionals: true,
     });
   } catch (error) {
-    throw new UsageError((error as Error).message);
+    throw new UsageError(withNearestOption((error as Error).message, Object.keys(options)));
   }
 }

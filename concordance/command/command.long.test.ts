@@ -156,6 +156,8 @@ test("reports an invalid request in one line, with the violated rule", async () 
 
 test.each([
   [["frobnicate"], "Unknown command: frobnicate. See: diminuendo concordance --help\n"],
+  [["wacth"], "Unknown command: wacth. Did you mean watch? See: diminuendo concordance --help\n"],
+  [["watch", "--sinse=1"], "Unknown option '--sinse'. Did you mean --since?\nSee: diminuendo concordance watch --help\n"],
   [["get", "a"], "KEY is required.\nSee: diminuendo concordance get --help\n"],
   [
     ["set", "a", "k", "no json"],

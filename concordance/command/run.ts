@@ -1,3 +1,4 @@
+import { nearestName } from "../../packages/text-files/nearest-name.ts";
 import { EXIT, Terminal } from "./command.ts";
 import { CommandLine, UsageError } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";
@@ -12,7 +13,11 @@ export async function run(name: string, args: readonly string[]): Promise<number
   }
   const command = COMMANDS.find((candidate) => candidate.name === name);
   if (command === undefined) {
-    terminal.printError(`Unknown command: ${name}. See: diminuendo concordance --help`);
+    const names = COMMANDS.map((known) => known.name);
+    const nearest = nearestName(name, names);
+    terminal.printError(
+      `Unknown command: ${name}.${nearest === undefined ? "" : ` Did you mean ${nearest}?`} See: diminuendo concordance --help`,
+    );
     return EXIT.USAGE;
   }
   try {
