@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { releasesWith } from "./releases.ts";
 
@@ -11,6 +11,12 @@ test("all packages have the version of the gateway", () => {
   for (const folder of ["", ...workspaces]) expect(packages[folder].version, `"${folder}" in package-lock.json`).toBe(version);
   for (const file of ["pom.xml", "README.md"]) expect(read(`clients/java/${file}`)).toContain(`<version>${version}</version>`);
   expect(read("clients/python/pyproject.toml")).toContain(`\nversion = "${version}"\n`);
+});
+
+test("the API documents have the version, and that of their protocol", () => {
+  const paths = globSync("generated/{openapi,asyncapi,openrpc}/*.json", { cwd: new URL("../../", import.meta.url) });
+  expect(paths).not.toEqual([]);
+  for (const path of paths) expect(JSON.parse(read(path)).info, path).toMatchObject({ version, "x-protocol-version": 1 });
 });
 
 test.each([

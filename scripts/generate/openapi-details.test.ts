@@ -37,6 +37,17 @@ test("an endpoint names the permission that it requires", () => {
   expect(silent.map(([name]) => name)).toEqual([]);
 });
 
+test("every endpoint has the conditions for its callers as data", () => {
+  const [gateway, concordance] = DOCUMENTS.map(({ document }) => document.paths);
+  const without = (paths: OpenApi["paths"] = {}, key: string) =>
+    Object.values(paths).flatMap((item) => Object.values(item).flatMap((one) => (key in one ? [] : one.operationId)));
+  expect([...without(gateway, "x-permissions"), ...without(concordance, "x-access")]).toEqual([]);
+  expect(gateway).toMatchObject({
+    "/api/v1/turns": { post: { "x-permissions": ["session:write", "session:read"] } },
+    "/api/v1/tenants": { get: { "x-permissions": [], "x-for-operators": true } },
+  });
+});
+
 const ajv = new Ajv2020({ strict: false });
 const BINARY = new Set(["application/vnd.sqlite3", "application/zip", "application/octet-stream", "*/*"]);
 

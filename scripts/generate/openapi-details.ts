@@ -28,6 +28,7 @@ export function withDetails(openapi: OpenApi, protocol: ProtocolModel, examples:
     found.summary ??= operationSummary(operation);
     if (operation.permission !== null) found.description = `${operation.doc}\n\n${permissionsSentence(operation)}`;
     if (operation.forOperators) found.description = `${operation.doc}\n\nOnly for operators.`;
+    Object.assign(found, accessExtensions(operation));
     // Without authentication, the official emitter writes a list with one empty option. Tools handle an empty list better.
     if (!operation.authenticated) found.security = [];
     for (const parameter of found.parameters ?? []) {
@@ -46,6 +47,16 @@ export function withDetails(openapi: OpenApi, protocol: ProtocolModel, examples:
   }
   openapi.components = { ...openapi.components, examples: errorExamples(protocol, examples.minimal) };
   return openapi;
+}
+
+/** Returns the conditions for a caller as data. Scopes in `security` cannot hold them, because OpenAPI 3.0 has those only for OAuth. */
+function accessExtensions({ access, permission, furtherPermissions = [], forOperators, stepUp }: OperationModel): object {
+  if (access !== null) return { "x-access": access };
+  return {
+    "x-permissions": permission === null ? [] : [permission, ...furtherPermissions],
+    ...(forOperators && { "x-for-operators": true }),
+    ...(stepUp && { "x-step-up": true }),
+  };
 }
 
 /** Returns an example of each error that operations can fail with, by code. */

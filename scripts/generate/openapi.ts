@@ -5,6 +5,7 @@ import type { SecurityScheme } from "../../spec/protocol/src/emit/asyncapi.ts";
 import { discriminated } from "../../spec/protocol/src/emit/discriminator.ts";
 import type { DocumentHead } from "../../spec/protocol/src/emit/document.ts";
 import { reachableDefinitions } from "./client-parts.ts";
+import { essentialsSection } from "./essentials.ts";
 import type { Examples } from "./examples.ts";
 import { operationError, SpecError } from "./spec-error.ts";
 
@@ -31,6 +32,9 @@ export interface OpenApiOperation {
   summary?: string;
   description?: string;
   "x-codeSamples"?: readonly { lang: string; label: string; source: string }[];
+  "x-essential"?: boolean;
+  "x-badges"?: { name: string }[];
+  "x-permissions"?: string[];
   security?: Record<string, string[]>[];
   parameters?: { $ref?: string; name?: string; description?: string; example?: unknown; explode?: boolean }[];
   requestBody?: { content: Record<string, OpenApiContent> };
@@ -94,11 +98,12 @@ export function resolveResponse<Response extends { $ref?: string }>(
   return components?.responses?.[response.$ref?.slice(RESPONSES.length) ?? ""] ?? response;
 }
 
-/** Adds Markdown to the description of the API. */
+/** Adds the essential endpoints and further Markdown to the description of the API. */
 export function withIntroduction(openapi: OpenApi, introduction: string | undefined): OpenApi {
   if (introduction === undefined) return openapi;
   const { description } = openapi.info as { description?: string };
-  const info = { ...openapi.info, description: `${description}\n\n${introduction.trim()}` };
+  const [opening = "", ...sections] = introduction.trim().split(/\n\n(?=## )/);
+  const info = { ...openapi.info, description: [description, opening, essentialsSection(openapi), ...sections].join("\n\n") };
   return { ...openapi, info };
 }
 

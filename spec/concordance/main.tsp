@@ -36,7 +36,7 @@ using TypeSpec.JsonSchema;
  * the form `{"error": {"code", "message", …}}`. In paths, namespace and key are one percent-encoded segment each.
  */
 @service(#{ title: "Concordance" })
-@info(#{ version: "1.0.0", license: #{ name: "MIT", identifier: "MIT" }, contact: #{ name: "Diminuendo" } })
+@info(#{ license: #{ name: "MIT", identifier: "MIT" }, contact: #{ name: "Diminuendo" } })
 // Decorators apply from the bottom up: the last tag here is the first one in the OpenAPI document.
 @tagMetadata("Operations", #{ description: "Backups, probes, metrics and API descriptions." })
 @tagMetadata("Cluster", #{ description: "Nodes, their roles, and changes of the membership." })

@@ -195,3 +195,25 @@ enum SlowRequestRules {
    */
   `REST-SLOW-1`,
 }
+
+// The endpoints that most programs need, at most 20. The reference and the OpenAPI document show them first.
+@@OpenAPI.extension(Sessions.list, "x-essential", true);
+@@OpenAPI.extension(Sessions.create, "x-essential", true);
+@@OpenAPI.extension(Sessions.read, "x-essential", true);
+@@OpenAPI.extension(Sessions.delete, "x-essential", true);
+@@OpenAPI.extension(Sessions.messages, "x-essential", true);
+@@OpenAPI.extension(Sessions.runTurn, "x-essential", true);
+@@OpenAPI.extension(Sessions.stop, "x-essential", true);
+@@OpenAPI.extension(Sessions.answer, "x-essential", true);
+@@OpenAPI.extension(Sessions.events, "x-essential", true);
+@@OpenAPI.extension(Turns.run, "x-essential", true);
+@@OpenAPI.extension(Repositories.list, "x-essential", true);
+@@OpenAPI.extension(Repositories.create, "x-essential", true);
+@@OpenAPI.extension(Repositories.read, "x-essential", true);
+@@OpenAPI.extension(SessionChanges.list, "x-essential", true);
+@@OpenAPI.extension(SessionChanges.diff, "x-essential", true);
+@@OpenAPI.extension(SessionPullRequests.propose, "x-essential", true);
+@@OpenAPI.extension(Landings.create, "x-essential", true);
+@@OpenAPI.extension(Landings.read, "x-essential", true);
+@@OpenAPI.extension(Landings.approve, "x-essential", true);
+@@OpenAPI.extension(Agents.list, "x-essential", true);

@@ -162,7 +162,7 @@ interface SearchEntry {
 
 /** Returns the search index of all pages as JSON, one entry per line. */
 function searchIndex(index: Page, chapters: readonly Chapter[]): string {
-  const [, firstCalls = ""] = index.markdown.split(/^## /m);
+  const firstCalls = index.markdown.split(/^## /m).find((section) => section.startsWith("Five calls")) ?? "";
   const entries = chapters.flatMap((chapter) =>
     chapter.pages.flatMap((page): SearchEntry[] => {
       const { title, path, markdown, children } = page;

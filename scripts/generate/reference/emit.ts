@@ -1,15 +1,16 @@
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { pascalCase } from "../../../spec/protocol/src/emit/source-code.ts";
 import { socketOf } from "../client-parts.ts";
+import { essentialsSection } from "../essentials.ts";
 import type { OpenApi } from "../openapi.ts";
 import type { ExampleSource } from "../openapi-details.ts";
 import { corePage } from "./core-page.ts";
 import { indexPage, type PageGroup } from "./index-page.ts";
-import { code, heading, page, table } from "./markdown.ts";
+import { anchor, code, heading, page, table } from "./markdown.ts";
 import { eventsPage, messagesPage } from "./message-pages.ts";
 import { framesPage, methodsPage } from "./method-pages.ts";
 import { operationsPage } from "./operation-pages.ts";
-import { type Page, pagePath } from "./page-links.ts";
+import { type Page, pagePath, tagPageName } from "./page-links.ts";
 import { tablePages } from "./table-pages.ts";
 import { typesPage } from "./types-page.ts";
 
@@ -45,13 +46,21 @@ export interface ReferenceSource extends ExampleSource {
 /**
  * Generates the API reference as Markdown. Returns the files by path.
  *
- * @param firstCalls Markdown that opens the start page
+ * @param firstCalls Markdown for the start page, below the essential endpoints
  * @param documents paths of the machine-readable documents
  */
 export function emitReference(sources: readonly ReferenceSource[], firstCalls: string, documents: readonly string[]): Map<string, string> {
   const groups = sources.flatMap(groupsOf);
-  const pages = [indexPage(firstCalls, groups, documents, FOLDER), ...groups.flatMap((group) => group.pages)];
+  const opening = page(...sources.map(linkedEssentials), firstCalls);
+  const pages = [indexPage(opening, groups, documents, FOLDER), ...groups.flatMap((group) => group.pages)];
   return new Map(pages.map(({ path, markdown }) => [`${FOLDER}/${path}.md`, `${BANNER}\n\n${markdown}\n`]));
+}
+
+function linkedEssentials({ protocol, openapi }: ReferenceSource): string {
+  return essentialsSection(
+    openapi,
+    ({ name, operation }) => `${pagePath(protocol, tagPageName(operation.tags?.[0] ?? ""))}.md#${anchor(name)}`,
+  );
 }
 
 /** Sockets of a protocol by what they carry, and the place of its schemas. */

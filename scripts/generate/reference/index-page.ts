@@ -23,14 +23,14 @@ const OPENAPI_VARIANTS = {
 };
 
 /** Start page of the reference. @param documents paths of the machine-readable documents @param folder folder of the reference */
-export function indexPage(firstCalls: string, groups: readonly PageGroup[], documents: readonly string[], folder: string): Page {
+export function indexPage(opening: string, groups: readonly PageGroup[], documents: readonly string[], folder: string): Page {
   return {
     path: "index",
     title: "Reference",
     markdown: page(
       heading(1, "Reference"),
       "Tools and generators read the [OpenAPI document](../openapi/gateway.json), or one of the [other formats](#machine-readable-documents).",
-      firstCalls.trim().replaceAll(`](../../${folder}/`, "]("),
+      opening.trim().replaceAll(`](../../${folder}/`, "]("),
       ...groups.map(({ title, about = "", pages }) => page(heading(2, title), about, list(pages.map(pageLine)))),
       heading(2, "Machine-readable documents"),
       list(documents.flatMap((path) => documentLines(path, folder))),

@@ -153,6 +153,21 @@ test("tags have the order of the tasks, and each belongs to exactly one", () => 
   expect(() => ordered("A", "B", "C")).toThrow('unknown tag "C"');
 });
 
+test("the essential endpoints are few, and open the start page and the OpenAPI document", () => {
+  const names = Object.entries(OPENAPI.paths).flatMap(([path, item]) =>
+    Object.entries(item).flatMap(([method, one]) => (one["x-essential"] && one["x-badges"] ? `${method.toUpperCase()} ${path}` : [])),
+  );
+  expect(names).toContain("POST /api/v1/sessions");
+  expect(names.length).toBeLessThanOrEqual(20);
+  const paths = new Set(names.map((name) => name.split(" ")[1]));
+  expect(new Set(Object.keys(OPENAPI.paths).slice(0, paths.size))).toEqual(paths);
+  for (const text of [page({ name: "." }, "index"), (OPENAPI.info as { description?: string }).description ?? ""]) {
+    const [, first = ""] = text.split(/^## /m);
+    expect(first.match(/(?<=`)[A-Z]+ [^`]+/g)?.sort()).toEqual(names.sort());
+    expect(first).toContain("| `POST /api/v1/turns` | `session:write` and `session:read` |");
+  }
+});
+
 test("every error code stands on its page, with an example", () => {
   for (const { protocol } of PROTOCOLS) {
     const text = page(protocol, "errors");

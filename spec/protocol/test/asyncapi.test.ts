@@ -101,10 +101,11 @@ test("the types of connection parameters are in the document, but for those in t
   });
 });
 
-test("the version is the protocol's own, and the license has no field that AsyncAPI does not know", () => {
+test("the document and the protocol each have a version, and the license has no field that AsyncAPI does not know", () => {
   expect(full.info).toEqual({
     title: "Bells",
-    version: "1",
+    version: "9.9.9",
+    "x-protocol-version": 1,
     description: "",
     license: { name: "MIT" },
     tags: [{ name: "Door" }, { name: "Bells" }],

@@ -38,7 +38,7 @@ export function llmsText(contents: string): string {
   const introduction = [
     "# Diminuendo",
     "> Gateway between clients and AI agents. Sessions are authenticated, isolated per tenant, persisted, and replayable after a disconnect.",
-    "To write a client, begin with the [five calls](../generated/reference/index.md), the [conventions of the REST API](../generated/reference/gateway/rest.md), the [OpenAPI document](../generated/openapi/gateway.json) or one of the SDKs under Reference.",
+    "To write a client, begin with the [essential endpoints and five calls](../generated/reference/index.md), the [conventions of the REST API](../generated/reference/gateway/rest.md), the [OpenAPI document](../generated/openapi/gateway.json) or one of the SDKs under Reference.",
   ];
   return withServedLinks(`${[...introduction, ...sections].join("\n\n")}\n`, CONTENTS_FILE);
 }

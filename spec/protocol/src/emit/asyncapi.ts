@@ -46,7 +46,8 @@ export function asyncApi(protocol: ProtocolModel, options: AsyncApiOptions): obj
     asyncapi: "3.1.0",
     info: {
       title: head.info.title,
-      version: String(protocol.version),
+      version: head.info.version,
+      "x-protocol-version": protocol.version,
       description: protocol.doc,
       ...(head.info.contact ? { contact: head.info.contact } : {}),
       ...(head.info.license ? { license: { name: head.info.license.name } } : {}),

@@ -11,7 +11,13 @@ export interface ServerVariable {
 
 /** Metadata of a published document. */
 export interface DocumentHead {
-  info: { title: string; version: string; contact?: { name: string }; license?: { name: string; identifier?: string; url?: string } };
+  info: {
+    title: string;
+    version: string;
+    "x-protocol-version"?: number;
+    contact?: { name: string };
+    license?: { name: string; identifier?: string; url?: string };
+  };
   /** Addresses of the service over HTTP. The names of variables in them are in braces. */
   servers: { url: string; description?: string; variables?: Record<string, ServerVariable> }[];
 }
