@@ -1,5 +1,5 @@
 import type { OpenApi, OpenApiOperation } from "./openapi.ts";
-import { code, heading, link, page, table } from "./reference/markdown.ts";
+import { code, heading, link, list, page } from "./reference/markdown.ts";
 
 /*
  * Shows the endpoints with `x-essential` first. They get no tag for this, because generators name their classes and modules after tags.
@@ -21,15 +21,15 @@ export function withEssentialsFirst(openapi: OpenApi): OpenApi {
 
 /** Returns the Markdown that lists the essential endpoints; empty if there are none. @param addressOf gives the target of a link */
 export function essentialsSection(openapi: OpenApi, addressOf?: (endpoint: Endpoint) => string): string {
-  const rows = essentialsOf(openapi).map((endpoint) => {
+  const items = essentialsOf(openapi).map((endpoint) => {
     const { summary = "", "x-permissions": permissions = [] } = endpoint.operation;
-    return [addressOf ? link(summary, addressOf(endpoint)) : summary, code(endpoint.name), permissions.map(code).join(" and ")];
+    return `${addressOf ? link(summary, addressOf(endpoint)) : summary}: ${code(endpoint.name)} (${permissions.join(", ") || "none"})`;
   });
-  if (rows.length === 0) return "";
+  if (items.length === 0) return "";
   return page(
     heading(2, "Essential endpoints"),
-    `Most programs need only these ${rows.length} endpoints.`,
-    table(["purpose", "endpoint", "permissions"], rows),
+    `Most programs need only these ${items.length} endpoints. Their permissions are in parentheses.`,
+    list(items),
   );
 }
 

@@ -164,7 +164,7 @@ test("the essential endpoints are few, and open the start page and the OpenAPI d
   for (const text of [page({ name: "." }, "index"), (OPENAPI.info as { description?: string }).description ?? ""]) {
     const [, first = ""] = text.split(/^## /m);
     expect(first.match(/(?<=`)[A-Z]+ [^`]+/g)?.sort()).toEqual(names.sort());
-    expect(first).toContain("| `POST /api/v1/turns` | `session:write` and `session:read` |");
+    expect(first).toContain("`POST /api/v1/turns` (session:write, session:read)");
   }
 });
 
