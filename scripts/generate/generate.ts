@@ -15,7 +15,7 @@ import { emitConcordanceClient } from "./concordance-client.ts";
 import { emitGo } from "./emit/go/sdk.ts";
 import { emitJava } from "./emit/java/sdk.ts";
 import { copiedFile } from "./emit/source-file.ts";
-import { withEssentialsFirst } from "./essentials.ts";
+import { essentialsSection, withEssentialsFirst } from "./essentials.ts";
 import { publishedExamples } from "./example-requests.ts";
 import { ROOT } from "./files.ts";
 import { emitGateway } from "./gateway.ts";
@@ -79,7 +79,7 @@ export async function generate(runStep: StepRunner): Promise<Map<string, string>
       const complete = withWebhooks(published, protocol, full);
       const furtherSockets = name === "gateway" ? [socketIoPage(socketIo)] : [];
       references.push({ protocol: described, openapi: complete, full, minimal, introduction, furtherSockets });
-      generated.set(`generated/openapi/${name}.json`, json(withIntroduction(complete, introduction)));
+      generated.set(`generated/openapi/${name}.json`, json(withIntroduction(complete, introduction, essentialsSection(complete))));
       for (const [file, content] of spec.jsonSchemas) {
         if (file.replace(/\.json$/, "") in $defs) generated.set(`generated/json-schema/${folder}${file}`, json(JSON.parse(content)));
       }

@@ -5,7 +5,6 @@ import type { SecurityScheme } from "../../spec/protocol/src/emit/asyncapi.ts";
 import { discriminated } from "../../spec/protocol/src/emit/discriminator.ts";
 import type { DocumentHead } from "../../spec/protocol/src/emit/document.ts";
 import { reachableDefinitions } from "./client-parts.ts";
-import { essentialsSection } from "./essentials.ts";
 import type { Examples } from "./examples.ts";
 import { operationError, SpecError } from "./spec-error.ts";
 
@@ -98,12 +97,12 @@ export function resolveResponse<Response extends { $ref?: string }>(
   return components?.responses?.[response.$ref?.slice(RESPONSES.length) ?? ""] ?? response;
 }
 
-/** Adds the essential endpoints and further Markdown to the description of the API. */
-export function withIntroduction(openapi: OpenApi, introduction: string | undefined): OpenApi {
+/** Adds Markdown to the description of the API. @param firstSection inserted before the first heading of the introduction */
+export function withIntroduction(openapi: OpenApi, introduction: string | undefined, firstSection: string): OpenApi {
   if (introduction === undefined) return openapi;
   const { description } = openapi.info as { description?: string };
   const [opening = "", ...sections] = introduction.trim().split(/\n\n(?=## )/);
-  const info = { ...openapi.info, description: [description, opening, essentialsSection(openapi), ...sections].join("\n\n") };
+  const info = { ...openapi.info, description: [description, opening, firstSection, ...sections].join("\n\n") };
   return { ...openapi, info };
 }
 
