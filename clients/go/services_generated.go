@@ -291,14 +291,14 @@ func (s *SessionsService) Read(ctx context.Context, sessionID string, options ..
 //
 // `PATCH /api/v1/sessions/{sessionId}`. Requires `session:write`.
 func (s *SessionsService) Update(ctx context.Context, sessionID string, body SessionPatch, options ...CallOption) (*Session, error) {
-	return fetch[*Session](ctx, s.client, &call{route: "PATCH /api/v1/sessions/{sessionId}", path: []any{sessionID}, body: body, statuses: []int{200}, options: options})
+	return fetch[*Session](ctx, s.client, &call{route: "PATCH /api/v1/sessions/{sessionId}", path: []any{sessionID}, body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // Delete deletes a session with its log, workspace and configuration. A running turn is stopped. For its creator, `session:delete_own` suffices.
 //
 // `DELETE /api/v1/sessions/{sessionId}`. Requires `session:delete`.
 func (s *SessionsService) Delete(ctx context.Context, sessionID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}", path: []any{sessionID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}", path: []any{sessionID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // Archive archives a session. Archived sessions accept no turns and are omitted from lists by default. Fails with `TURN_IN_PROGRESS`
@@ -440,7 +440,7 @@ func (s *PreparedSessionService) Prepare(ctx context.Context, body NewSession, o
 //
 // `DELETE /api/v1/prepared-session`. Requires `session:create`.
 func (s *PreparedSessionService) Discard(ctx context.Context, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/prepared-session", statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/prepared-session", statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // TurnsService has the endpoints of Client.Turns.
@@ -597,7 +597,7 @@ type SessionInvitationsService struct{ client *Client }
 //
 // `PUT /api/v1/sessions/{sessionId}/members/{userId}`. Requires `session:write`.
 func (s *SessionInvitationsService) Invite(ctx context.Context, sessionID string, userID string, options ...CallOption) (*Session, error) {
-	return fetch[*Session](ctx, s.client, &call{route: "PUT /api/v1/sessions/{sessionId}/members/{userId}", path: []any{sessionID, userID}, statuses: []int{200}, options: options})
+	return fetch[*Session](ctx, s.client, &call{route: "PUT /api/v1/sessions/{sessionId}/members/{userId}", path: []any{sessionID, userID}, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // Uninvite removes a user from the `members` of a session. In a private session, their connections receive `session_deleted`, and their streams,
@@ -605,7 +605,7 @@ func (s *SessionInvitationsService) Invite(ctx context.Context, sessionID string
 //
 // `DELETE /api/v1/sessions/{sessionId}/members/{userId}`. Requires `session:read`.
 func (s *SessionInvitationsService) Uninvite(ctx context.Context, sessionID string, userID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}/members/{userId}", path: []any{sessionID, userID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}/members/{userId}", path: []any{sessionID, userID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // PrivateSessionsService has the endpoints of Client.PrivateSessions.
@@ -629,7 +629,7 @@ func (s *PrivateSessionsService) ListAll(ctx context.Context, params PrivateSess
 //
 // `POST /api/v1/private-sessions/{privateSessionId}/open`. Requires `session:manage` and `session:read`.
 func (s *PrivateSessionsService) Open(ctx context.Context, privateSessionID string, options ...CallOption) (*Session, error) {
-	return fetch[*Session](ctx, s.client, &call{route: "POST /api/v1/private-sessions/{privateSessionId}/open", path: []any{privateSessionID}, statuses: []int{200}, options: options})
+	return fetch[*Session](ctx, s.client, &call{route: "POST /api/v1/private-sessions/{privateSessionId}/open", path: []any{privateSessionID}, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // SessionQueueService has the endpoints of Client.SessionQueue.
@@ -646,14 +646,14 @@ func (s *SessionQueueService) List(ctx context.Context, sessionID string, option
 //
 // `PATCH /api/v1/sessions/{sessionId}/queue/{turnId}`. Requires `session:write`.
 func (s *SessionQueueService) Update(ctx context.Context, sessionID string, turnID string, body QueuedTurnPatch, options ...CallOption) (*TurnReceipt, error) {
-	return fetch[*TurnReceipt](ctx, s.client, &call{route: "PATCH /api/v1/sessions/{sessionId}/queue/{turnId}", path: []any{sessionID, turnID}, body: body, statuses: []int{200}, options: options})
+	return fetch[*TurnReceipt](ctx, s.client, &call{route: "PATCH /api/v1/sessions/{sessionId}/queue/{turnId}", path: []any{sessionID, turnID}, body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // Withdraw withdraws a queued turn, and releases its credits. Fails with `TURN_NOT_QUEUED` if it has started in the meantime.
 //
 // `DELETE /api/v1/sessions/{sessionId}/queue/{turnId}`. Requires `session:write`.
 func (s *SessionQueueService) Withdraw(ctx context.Context, sessionID string, turnID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}/queue/{turnId}", path: []any{sessionID, turnID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}/queue/{turnId}", path: []any{sessionID, turnID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // SessionPausesService has the endpoints of Client.SessionPauses.
@@ -664,7 +664,7 @@ type SessionPausesService struct{ client *Client }
 //
 // `POST /api/v1/sessions/{sessionId}/pause/resume`. Requires `session:write`.
 func (s *SessionPausesService) Resume(ctx context.Context, sessionID string, body PauseEnd, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/pause/resume", path: []any{sessionID}, body: body, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/pause/resume", path: []any{sessionID}, body: body, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // Stop ends a pause without continuing: withdraws the interrupted work and all queued turns. Fails with `INVALID_STATE` if the session is not
@@ -672,7 +672,7 @@ func (s *SessionPausesService) Resume(ctx context.Context, sessionID string, bod
 //
 // `POST /api/v1/sessions/{sessionId}/pause/stop`. Requires `session:write`.
 func (s *SessionPausesService) Stop(ctx context.Context, sessionID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/pause/stop", path: []any{sessionID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/pause/stop", path: []any{sessionID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // LimitChoicesService has the endpoints of Client.LimitChoices.
@@ -683,7 +683,7 @@ type LimitChoicesService struct{ client *Client }
 //
 // `PUT /api/v1/agents/{agentType}/limit-choice`. Requires `session:write` and `session:create`.
 func (s *LimitChoicesService) Write(ctx context.Context, agentType string, body LimitChoice, options ...CallOption) (*LimitChoice, error) {
-	return fetch[*LimitChoice](ctx, s.client, &call{route: "PUT /api/v1/agents/{agentType}/limit-choice", path: []any{agentType}, body: body, statuses: []int{200}, options: options})
+	return fetch[*LimitChoice](ctx, s.client, &call{route: "PUT /api/v1/agents/{agentType}/limit-choice", path: []any{agentType}, body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // SessionSettingsService has the endpoints of Client.SessionSettings.
@@ -701,7 +701,7 @@ func (s *SessionSettingsService) Read(ctx context.Context, sessionID string, opt
 //
 // `PATCH /api/v1/sessions/{sessionId}/settings`. Requires `session:write`.
 func (s *SessionSettingsService) Update(ctx context.Context, sessionID string, body AgentSettingsPatch, options ...CallOption) (*AgentSettings, error) {
-	return fetch[*AgentSettings](ctx, s.client, &call{route: "PATCH /api/v1/sessions/{sessionId}/settings", path: []any{sessionID}, body: body, statuses: []int{200}, options: options})
+	return fetch[*AgentSettings](ctx, s.client, &call{route: "PATCH /api/v1/sessions/{sessionId}/settings", path: []any{sessionID}, body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // SessionValuesService has the endpoints of Client.SessionValues.
@@ -726,7 +726,7 @@ func (s *SessionValuesService) Read(ctx context.Context, sessionID string, optio
 //
 // `PATCH /api/v1/sessions/{sessionId}/values`. Requires `config:write` and `session:read`.
 func (s *SessionValuesService) Update(ctx context.Context, sessionID string, body SessionValueSet, options ...CallOption) (*SessionValueSet, error) {
-	return fetch[*SessionValueSet](ctx, s.client, &call{route: "PATCH /api/v1/sessions/{sessionId}/values", path: []any{sessionID}, body: body, statuses: []int{200}, options: options})
+	return fetch[*SessionValueSet](ctx, s.client, &call{route: "PATCH /api/v1/sessions/{sessionId}/values", path: []any{sessionID}, body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // SessionFilesService has the endpoints of Client.SessionFiles.
@@ -896,7 +896,7 @@ func (s *SessionProcessesService) Create(ctx context.Context, sessionID string, 
 //
 // `DELETE /api/v1/sessions/{sessionId}/processes/{processId}`. Requires `session:write`.
 func (s *SessionProcessesService) Delete(ctx context.Context, sessionID string, processID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}/processes/{processId}", path: []any{sessionID, processID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}/processes/{processId}", path: []any{sessionID, processID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // RepositoriesService has the endpoints of Client.Repositories.
@@ -938,7 +938,7 @@ func (s *RepositoriesService) Read(ctx context.Context, repositoryID string, opt
 //
 // `PATCH /api/v1/repositories/{repositoryId}`. Requires `integration:manage`.
 func (s *RepositoriesService) Update(ctx context.Context, repositoryID string, body RepositoryPatch, options ...CallOption) (*Repository, error) {
-	return fetch[*Repository](ctx, s.client, &call{route: "PATCH /api/v1/repositories/{repositoryId}", path: []any{repositoryID}, body: body, statuses: []int{200}, options: options})
+	return fetch[*Repository](ctx, s.client, &call{route: "PATCH /api/v1/repositories/{repositoryId}", path: []any{repositoryID}, body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // Delete removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
@@ -948,7 +948,7 @@ func (s *RepositoriesService) Update(ctx context.Context, repositoryID string, b
 //
 // `DELETE /api/v1/repositories/{repositoryId}`. Requires `integration:manage`.
 func (s *RepositoriesService) Delete(ctx context.Context, repositoryID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/repositories/{repositoryId}", path: []any{repositoryID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/repositories/{repositoryId}", path: []any{repositoryID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // Branches lists the branches of a repository. Fails with `INVALID_STATE` until it is mirrored.
@@ -1011,7 +1011,7 @@ func (s *RepositorySetupsService) Propose(ctx context.Context, repositoryID stri
 //
 // `POST /api/v1/repositories/{repositoryId}/setup/file`. Requires `integration:manage`.
 func (s *RepositorySetupsService) Store(ctx context.Context, repositoryID string, options ...CallOption) (*SetupFile, error) {
-	return fetch[*SetupFile](ctx, s.client, &call{route: "POST /api/v1/repositories/{repositoryId}/setup/file", path: []any{repositoryID}, statuses: []int{200}, options: options})
+	return fetch[*SetupFile](ctx, s.client, &call{route: "POST /api/v1/repositories/{repositoryId}/setup/file", path: []any{repositoryID}, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // PermissionRulesService has the endpoints of Client.PermissionRules.
@@ -1033,7 +1033,7 @@ func (s *PermissionRulesService) ListAll(ctx context.Context, params PermissionR
 //
 // `DELETE /api/v1/me/permission-rules/{ruleId}`. Requires `session:read`.
 func (s *PermissionRulesService) Delete(ctx context.Context, ruleID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/me/permission-rules/{ruleId}", path: []any{ruleID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/me/permission-rules/{ruleId}", path: []any{ruleID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // SessionHostGrantsService has the endpoints of Client.SessionHostGrants.
@@ -1052,14 +1052,14 @@ func (s *SessionHostGrantsService) Read(ctx context.Context, sessionID string, p
 //
 // `POST /api/v1/sessions/{sessionId}/host-grants`. Requires `session:write` and `host:grant`.
 func (s *SessionHostGrantsService) Create(ctx context.Context, sessionID string, body NewHostGrant, options ...CallOption) (*HostGrant, error) {
-	return fetch[*HostGrant](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/host-grants", path: []any{sessionID}, body: body, statuses: []int{201}, options: options})
+	return fetch[*HostGrant](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/host-grants", path: []any{sessionID}, body: body, statuses: []int{201}, mode: modeKeyed, options: options})
 }
 
 // Delete revokes a host grant with the scope `session`. New connections fail at once, and open ones are closed.
 //
 // `DELETE /api/v1/sessions/{sessionId}/host-grants/{grantId}`. Requires `session:write`.
 func (s *SessionHostGrantsService) Delete(ctx context.Context, sessionID string, grantID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}/host-grants/{grantId}", path: []any{sessionID, grantID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}/host-grants/{grantId}", path: []any{sessionID, grantID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // HostGrantsService has the endpoints of Client.HostGrants.
@@ -1081,7 +1081,7 @@ func (s *HostGrantsService) ListAll(ctx context.Context, params HostGrantsListPa
 //
 // `DELETE /api/v1/host-grants/{grantId}`. Requires `integration:manage`.
 func (s *HostGrantsService) Delete(ctx context.Context, grantID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/host-grants/{grantId}", path: []any{grantID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/host-grants/{grantId}", path: []any{grantID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // SessionChangesService has the endpoints of Client.SessionChanges.
@@ -1313,7 +1313,7 @@ func (s *SessionPullRequestsService) Merge(ctx context.Context, sessionID string
 //
 // `DELETE /api/v1/sessions/{sessionId}/pull-request/auto-merge`. Requires `session:write` and `credential:manage`.
 func (s *SessionPullRequestsService) CancelAutoMerge(ctx context.Context, sessionID string, options ...CallOption) (*SessionPullRequest, error) {
-	return fetch[*SessionPullRequest](ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}/pull-request/auto-merge", path: []any{sessionID}, statuses: []int{200}, options: options})
+	return fetch[*SessionPullRequest](ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}/pull-request/auto-merge", path: []any{sessionID}, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // Reply replies to a thread of the session's pull request, resolves it, or does both. At the server, the author is the account of the token.
@@ -1349,7 +1349,7 @@ func (s *SessionPullRequestsService) RerunChecks(ctx context.Context, sessionID 
 //
 // `DELETE /api/v1/sessions/{sessionId}/pull-request/branch`. Requires `session:write`.
 func (s *SessionPullRequestsService) DeleteBranch(ctx context.Context, sessionID string, options ...CallOption) (*SessionPullRequest, error) {
-	return fetch[*SessionPullRequest](ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}/pull-request/branch", path: []any{sessionID}, statuses: []int{200}, options: options})
+	return fetch[*SessionPullRequest](ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}/pull-request/branch", path: []any{sessionID}, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // SessionBranchNamesService has the endpoints of Client.SessionBranchNames.
@@ -1367,7 +1367,7 @@ type SessionBranchNamesService struct{ client *Client }
 //
 // `PUT /api/v1/sessions/{sessionId}/branch/name`. Requires `session:write`.
 func (s *SessionBranchNamesService) Rename(ctx context.Context, sessionID string, body BranchName, options ...CallOption) (*BranchName, error) {
-	return fetch[*BranchName](ctx, s.client, &call{route: "PUT /api/v1/sessions/{sessionId}/branch/name", path: []any{sessionID}, body: body, statuses: []int{200}, options: options})
+	return fetch[*BranchName](ctx, s.client, &call{route: "PUT /api/v1/sessions/{sessionId}/branch/name", path: []any{sessionID}, body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // ComparisonsService has the endpoints of Client.Comparisons.
@@ -1718,7 +1718,7 @@ func (s *FilesService) Read(ctx context.Context, fileID string, options ...CallO
 //
 // `DELETE /api/v1/files/{fileId}`. Requires `file:write`.
 func (s *FilesService) Delete(ctx context.Context, fileID string, params FilesDeleteParams, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/files/{fileId}", path: []any{fileID}, params: params, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/files/{fileId}", path: []any{fileID}, params: params, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // Restore restores a deleted file. It then stays until somebody deletes it again. Restoring a file of another user requires `file:manage`. A
@@ -1808,7 +1808,7 @@ func (s *UploadsService) Append(ctx context.Context, uploadID string, body []byt
 //
 // `DELETE /api/v1/uploads/{uploadId}`. Requires `file:write`.
 func (s *UploadsService) Delete(ctx context.Context, uploadID string, params UploadsDeleteParams, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/uploads/{uploadId}", path: []any{uploadID}, params: params, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/uploads/{uploadId}", path: []any{uploadID}, params: params, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // AgentsService has the endpoints of Client.Agents.
@@ -1866,7 +1866,7 @@ func (s *AgentsService) Write(ctx context.Context, agentType string, body NewAge
 //
 // `DELETE /api/v1/agents/{agentType}`. Requires `credential:manage`.
 func (s *AgentsService) Delete(ctx context.Context, agentType string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/agents/{agentType}", path: []any{agentType}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/agents/{agentType}", path: []any{agentType}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // AgentSignInsService has the endpoints of Client.AgentSignIns.
@@ -1930,7 +1930,7 @@ func (s *AgentProgramsService) ReadNewest(ctx context.Context, programID string,
 //
 // `POST /api/v1/agent-programs/{programId}/install`.
 func (s *AgentProgramsService) Install(ctx context.Context, programID string, body AgentProgramVersion, options ...CallOption) (*ProgramInstallation, error) {
-	return fetch[*ProgramInstallation](ctx, s.client, &call{route: "POST /api/v1/agent-programs/{programId}/install", path: []any{programID}, body: body, statuses: []int{202}, options: options})
+	return fetch[*ProgramInstallation](ctx, s.client, &call{route: "POST /api/v1/agent-programs/{programId}/install", path: []any{programID}, body: body, statuses: []int{202}, mode: modeKeyed, options: options})
 }
 
 // ModelListsService has the endpoints of Client.ModelLists.
@@ -1971,7 +1971,7 @@ func (s *SessionMCPServersService) Write(ctx context.Context, sessionID string, 
 //
 // `DELETE /api/v1/sessions/{sessionId}/mcp-servers/{name}`. Requires `session:write`.
 func (s *SessionMCPServersService) Delete(ctx context.Context, sessionID string, name string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}/mcp-servers/{name}", path: []any{sessionID, name}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/sessions/{sessionId}/mcp-servers/{name}", path: []any{sessionID, name}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // AgentMCPServersService has the endpoints of Client.AgentMCPServers.
@@ -2001,7 +2001,7 @@ func (s *AgentMCPServersService) Write(ctx context.Context, agentType string, na
 //
 // `DELETE /api/v1/agents/{agentType}/mcp-servers/{name}`. Requires `config:manage`.
 func (s *AgentMCPServersService) Delete(ctx context.Context, agentType string, name string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/agents/{agentType}/mcp-servers/{name}", path: []any{agentType, name}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/agents/{agentType}/mcp-servers/{name}", path: []any{agentType, name}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // MCPServersService has the endpoints of Client.MCPServers.
@@ -2038,7 +2038,7 @@ func (s *MCPServersService) Write(ctx context.Context, name string, body TenantM
 //
 // `DELETE /api/v1/mcp-servers/{name}`. Requires `credential:manage`.
 func (s *MCPServersService) Delete(ctx context.Context, name string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/mcp-servers/{name}", path: []any{name}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/mcp-servers/{name}", path: []any{name}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // MCPConnectionsService has the endpoints of Client.MCPConnections.
@@ -2078,7 +2078,7 @@ func (s *MCPConnectionsService) Complete(ctx context.Context, name string, body 
 //
 // `DELETE /api/v1/me/mcp-connections/{name}`. Requires `session:read`.
 func (s *MCPConnectionsService) Delete(ctx context.Context, name string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/me/mcp-connections/{name}", path: []any{name}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/me/mcp-connections/{name}", path: []any{name}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // MeService has the endpoints of Client.Me.
@@ -2105,7 +2105,7 @@ func (s *MeService) ReadPreferences(ctx context.Context, options ...CallOption) 
 //
 // `PATCH /api/v1/me/preferences`. Requires `config:write`.
 func (s *MeService) UpdatePreferences(ctx context.Context, body PreferencesPatch, options ...CallOption) (*Preferences, error) {
-	return fetch[*Preferences](ctx, s.client, &call{route: "PATCH /api/v1/me/preferences", body: body, statuses: []int{200}, options: options})
+	return fetch[*Preferences](ctx, s.client, &call{route: "PATCH /api/v1/me/preferences", body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // ListDevices lists the caller's devices, sorted by ID.
@@ -2138,7 +2138,7 @@ func (s *MeService) WriteDevice(ctx context.Context, deviceID string, body NewDe
 //
 // `DELETE /api/v1/me/devices/{deviceId}`. Requires `config:write`.
 func (s *MeService) DeleteDevice(ctx context.Context, deviceID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/me/devices/{deviceId}", path: []any{deviceID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/me/devices/{deviceId}", path: []any{deviceID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // UsersService has the endpoints of Client.Users.
@@ -2170,7 +2170,7 @@ func (s *MembersService) ListAll(ctx context.Context, params MembersListParams, 
 //
 // `POST /api/v1/members`. Requires `member:write`.
 func (s *MembersService) Create(ctx context.Context, body NewMember, options ...CallOption) (*Member, error) {
-	return fetch[*Member](ctx, s.client, &call{route: "POST /api/v1/members", body: body, statuses: []int{201}, options: options})
+	return fetch[*Member](ctx, s.client, &call{route: "POST /api/v1/members", body: body, statuses: []int{201}, mode: modeKeyed, options: options})
 }
 
 // Read returns a member.
@@ -2184,7 +2184,7 @@ func (s *MembersService) Read(ctx context.Context, userID string, options ...Cal
 //
 // `PATCH /api/v1/members/{userId}`. Requires `member:write`.
 func (s *MembersService) Update(ctx context.Context, userID string, body MemberPatch, options ...CallOption) (*Member, error) {
-	return fetch[*Member](ctx, s.client, &call{route: "PATCH /api/v1/members/{userId}", path: []any{userID}, body: body, statuses: []int{200}, options: options})
+	return fetch[*Member](ctx, s.client, &call{route: "PATCH /api/v1/members/{userId}", path: []any{userID}, body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // ListHoldings lists what acts in the name of a current or former member, and what a removal does to it.
@@ -2221,7 +2221,7 @@ func (s *MembersService) ListHoldingsAll(ctx context.Context, userID string, par
 //
 // `DELETE /api/v1/members/{userId}`. Requires `member:delete`.
 func (s *MembersService) Delete(ctx context.Context, userID string, params MembersDeleteParams, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/members/{userId}", path: []any{userID}, params: params, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/members/{userId}", path: []any{userID}, params: params, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // Erase erases the personal data of a former member. The tenant forgets their email address at once. A job deletes their preferences, devices and
@@ -2233,7 +2233,7 @@ func (s *MembersService) Delete(ctx context.Context, userID string, params Membe
 //
 // `DELETE /api/v1/members/{userId}/account`. Requires `member:delete`.
 func (s *MembersService) Erase(ctx context.Context, userID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/members/{userId}/account", path: []any{userID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/members/{userId}/account", path: []any{userID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // NotificationsService has the endpoints of Client.Notifications.
@@ -2331,7 +2331,7 @@ func (s *TenantSettingsService) Read(ctx context.Context, options ...CallOption)
 //
 // `PATCH /api/v1/settings`. Requires `config:manage`.
 func (s *TenantSettingsService) Update(ctx context.Context, body SettingsPatch, options ...CallOption) (*Settings, error) {
-	return fetch[*Settings](ctx, s.client, &call{route: "PATCH /api/v1/settings", body: body, statuses: []int{200}, options: options})
+	return fetch[*Settings](ctx, s.client, &call{route: "PATCH /api/v1/settings", body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // RetentionService has the endpoints of Client.Retention.
@@ -2341,14 +2341,14 @@ type RetentionService struct{ client *Client }
 //
 // `POST /api/v1/retention/preview`. Requires `config:manage` and `session:read`.
 func (s *RetentionService) Preview(ctx context.Context, body RetentionPreviewRequest, options ...CallOption) (*RetentionPreview, error) {
-	return fetch[*RetentionPreview](ctx, s.client, &call{route: "POST /api/v1/retention/preview", body: body, statuses: []int{200}, options: options})
+	return fetch[*RetentionPreview](ctx, s.client, &call{route: "POST /api/v1/retention/preview", body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // PreviewAutomation returns the sessions that a retention policy of an automation would archive or delete now. Changes nothing.
 //
 // `POST /api/v1/automations/{automationId}/retention/preview`. Requires `automation:read` and `session:read`.
 func (s *RetentionService) PreviewAutomation(ctx context.Context, automationID string, body RetentionPreviewRequest, options ...CallOption) (*RetentionPreview, error) {
-	return fetch[*RetentionPreview](ctx, s.client, &call{route: "POST /api/v1/automations/{automationId}/retention/preview", path: []any{automationID}, body: body, statuses: []int{200}, options: options})
+	return fetch[*RetentionPreview](ctx, s.client, &call{route: "POST /api/v1/automations/{automationId}/retention/preview", path: []any{automationID}, body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // ProjectsService has the endpoints of Client.Projects.
@@ -2384,7 +2384,7 @@ func (s *ProjectsService) Read(ctx context.Context, projectID string, options ..
 //
 // `PATCH /api/v1/projects/{projectId}`. Requires `project:write`.
 func (s *ProjectsService) Update(ctx context.Context, projectID string, body ProjectPatch, options ...CallOption) (*Project, error) {
-	return fetch[*Project](ctx, s.client, &call{route: "PATCH /api/v1/projects/{projectId}", path: []any{projectID}, body: body, statuses: []int{200}, options: options})
+	return fetch[*Project](ctx, s.client, &call{route: "PATCH /api/v1/projects/{projectId}", path: []any{projectID}, body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // Delete deletes a project and its configuration. Its sessions are kept, including their `projectId`. While automations or integrations use it,
@@ -2392,7 +2392,7 @@ func (s *ProjectsService) Update(ctx context.Context, projectID string, body Pro
 //
 // `DELETE /api/v1/projects/{projectId}`. Requires `project:manage`.
 func (s *ProjectsService) Delete(ctx context.Context, projectID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/projects/{projectId}", path: []any{projectID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/projects/{projectId}", path: []any{projectID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // RoomsService has the endpoints of Client.Rooms.
@@ -2442,7 +2442,7 @@ func (s *RoomsService) Read(ctx context.Context, roomID string, options ...CallO
 //
 // `PATCH /api/v1/rooms/{roomId}`. Requires `room:create`.
 func (s *RoomsService) Update(ctx context.Context, roomID string, body RoomPatch, options ...CallOption) (*Room, error) {
-	return fetch[*Room](ctx, s.client, &call{route: "PATCH /api/v1/rooms/{roomId}", path: []any{roomID}, body: body, statuses: []int{200}, options: options})
+	return fetch[*Room](ctx, s.client, &call{route: "PATCH /api/v1/rooms/{roomId}", path: []any{roomID}, body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // Delete deletes a room with its events. Its clients receive `room_deleted`. Requires `room:manage` for a room of another user; fails with
@@ -2450,7 +2450,7 @@ func (s *RoomsService) Update(ctx context.Context, roomID string, body RoomPatch
 //
 // `DELETE /api/v1/rooms/{roomId}`. Requires `room:create`.
 func (s *RoomsService) Delete(ctx context.Context, roomID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/rooms/{roomId}", path: []any{roomID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/rooms/{roomId}", path: []any{roomID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // Invite invites a member of the tenant to a room. Adds them to `members`, and sends the event `room.invited` with `roomId` and `name` to their
@@ -2459,7 +2459,7 @@ func (s *RoomsService) Delete(ctx context.Context, roomID string, options ...Cal
 //
 // `PUT /api/v1/rooms/{roomId}/members/{userId}`. Requires `room:create`.
 func (s *RoomsService) Invite(ctx context.Context, roomID string, userID string, options ...CallOption) (*Room, error) {
-	return fetch[*Room](ctx, s.client, &call{route: "PUT /api/v1/rooms/{roomId}/members/{userId}", path: []any{roomID, userID}, statuses: []int{200}, options: options})
+	return fetch[*Room](ctx, s.client, &call{route: "PUT /api/v1/rooms/{roomId}/members/{userId}", path: []any{roomID, userID}, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // Uninvite removes a user from the `members` of a room. In a private room, their connections receive `room_deleted`. Has no effect if they are not
@@ -2467,7 +2467,7 @@ func (s *RoomsService) Invite(ctx context.Context, roomID string, userID string,
 //
 // `DELETE /api/v1/rooms/{roomId}/members/{userId}`. Requires `room:read`.
 func (s *RoomsService) Uninvite(ctx context.Context, roomID string, userID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/rooms/{roomId}/members/{userId}", path: []any{roomID, userID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/rooms/{roomId}/members/{userId}", path: []any{roomID, userID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // Participants lists the people and agents who are in a room, sorted by ID.
@@ -2552,7 +2552,7 @@ func (s *RoomTokensService) Create(ctx context.Context, body NewRoomToken, optio
 //
 // `POST /api/v1/room-tokens/revoke`. Requires `room:manage`.
 func (s *RoomTokensService) Revoke(ctx context.Context, body RoomTokenRevocation, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "POST /api/v1/room-tokens/revoke", body: body, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "POST /api/v1/room-tokens/revoke", body: body, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // APIKeysService has the endpoints of Client.APIKeys.
@@ -2592,14 +2592,14 @@ func (s *APIKeysService) Read(ctx context.Context, apiKeyID string, options ...C
 //
 // `PATCH /api/v1/api-keys/{apiKeyId}`. Requires `config:write`.
 func (s *APIKeysService) Update(ctx context.Context, apiKeyID string, body APIKeyPatch, options ...CallOption) (*APIKey, error) {
-	return fetch[*APIKey](ctx, s.client, &call{route: "PATCH /api/v1/api-keys/{apiKeyId}", path: []any{apiKeyID}, body: body, statuses: []int{200}, options: options})
+	return fetch[*APIKey](ctx, s.client, &call{route: "PATCH /api/v1/api-keys/{apiKeyId}", path: []any{apiKeyID}, body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // Delete deletes an API key, which stops working at once. Deleting a key of another user requires `member:write`.
 //
 // `DELETE /api/v1/api-keys/{apiKeyId}`. Requires `config:write`.
 func (s *APIKeysService) Delete(ctx context.Context, apiKeyID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/api-keys/{apiKeyId}", path: []any{apiKeyID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/api-keys/{apiKeyId}", path: []any{apiKeyID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // Rotate replaces the secret of an API key of the caller. The previous secret stays valid for `overlapMinutes`, so that programs can change
@@ -2638,14 +2638,14 @@ func (s *RolesService) Read(ctx context.Context, name string, options ...CallOpt
 //
 // `PUT /api/v1/roles/{name}`. Requires `member:write`.
 func (s *RolesService) Write(ctx context.Context, name string, body NewRole, options ...CallOption) (*RoleDefinition, error) {
-	return fetch[*RoleDefinition](ctx, s.client, &call{route: "PUT /api/v1/roles/{name}", path: []any{name}, body: body, statuses: []int{200, 201}, options: options})
+	return fetch[*RoleDefinition](ctx, s.client, &call{route: "PUT /api/v1/roles/{name}", path: []any{name}, body: body, statuses: []int{200, 201}, mode: modeKeyed, options: options})
 }
 
 // Delete deletes a custom role. Fails with `CONFLICT` if a member has it, and for a predefined role.
 //
 // `DELETE /api/v1/roles/{name}`. Requires `member:write`.
 func (s *RolesService) Delete(ctx context.Context, name string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/roles/{name}", path: []any{name}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/roles/{name}", path: []any{name}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // JobsService has the endpoints of Client.Jobs.
@@ -2730,14 +2730,14 @@ func (s *SkillsService) Read(ctx context.Context, skillID string, options ...Cal
 //
 // `PUT /api/v1/skills/{skillId}`. Requires `skill:write`.
 func (s *SkillsService) Replace(ctx context.Context, skillID string, body []FileUpload, options ...CallOption) (*Skill, error) {
-	return fetch[*Skill](ctx, s.client, &call{route: "PUT /api/v1/skills/{skillId}", path: []any{skillID}, body: body, statuses: []int{200}, options: options})
+	return fetch[*Skill](ctx, s.client, &call{route: "PUT /api/v1/skills/{skillId}", path: []any{skillID}, body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // Delete deletes a skill. It is removed from the workspace of a session when its agent starts the next time.
 //
 // `DELETE /api/v1/skills/{skillId}`. Requires `skill:manage`.
 func (s *SkillsService) Delete(ctx context.Context, skillID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/skills/{skillId}", path: []any{skillID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/skills/{skillId}", path: []any{skillID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // Content downloads a skill as a ZIP archive with its folder.
@@ -2852,7 +2852,7 @@ func (s *SignInProvidersService) Write(ctx context.Context, name string, body Ne
 //
 // `DELETE /api/v1/sign-in-providers/{name}`. Requires `tenant:admin`.
 func (s *SignInProvidersService) Delete(ctx context.Context, name string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/sign-in-providers/{name}", path: []any{name}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/sign-in-providers/{name}", path: []any{name}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // DirectoriesService has the endpoints of Client.Directories.
@@ -2880,7 +2880,7 @@ func (s *DirectoriesService) Read(ctx context.Context, name string, options ...C
 //
 // `PUT /api/v1/sign-in-providers/{name}/directory`. Requires `tenant:admin`.
 func (s *DirectoriesService) Write(ctx context.Context, name string, body DirectoryRules, options ...CallOption) (*ProviderDirectory, error) {
-	return fetch[*ProviderDirectory](ctx, s.client, &call{route: "PUT /api/v1/sign-in-providers/{name}/directory", path: []any{name}, body: body, statuses: []int{200}, options: options})
+	return fetch[*ProviderDirectory](ctx, s.client, &call{route: "PUT /api/v1/sign-in-providers/{name}/directory", path: []any{name}, body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // CreateToken creates the token by which a directory manages members with SCIM 2.0. An earlier token stops working. Only owners can do this.
@@ -2907,7 +2907,7 @@ func (s *DirectoriesService) CreateToken(ctx context.Context, name string, optio
 //
 // `DELETE /api/v1/sign-in-providers/{name}/scim-token`. Requires `tenant:admin`.
 func (s *DirectoriesService) DeleteToken(ctx context.Context, name string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/sign-in-providers/{name}/scim-token", path: []any{name}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/sign-in-providers/{name}/scim-token", path: []any{name}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // CredentialsService has the endpoints of Client.Credentials.
@@ -2951,7 +2951,7 @@ func (s *CredentialsService) Rotate(ctx context.Context, body NewKeyRotation, op
 //
 // `DELETE /api/v1/credentials/{name}`. Requires `credential:manage`.
 func (s *CredentialsService) Delete(ctx context.Context, name string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/credentials/{name}", path: []any{name}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/credentials/{name}", path: []any{name}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // PersonalCredentialsService has the endpoints of Client.PersonalCredentials.
@@ -2988,7 +2988,7 @@ func (s *PersonalCredentialsService) Write(ctx context.Context, name string, bod
 //
 // `DELETE /api/v1/me/credentials/{name}`. Requires `session:read`.
 func (s *PersonalCredentialsService) Delete(ctx context.Context, name string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/me/credentials/{name}", path: []any{name}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/me/credentials/{name}", path: []any{name}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // PersonalSignInsService has the endpoints of Client.PersonalSignIns.
@@ -3043,7 +3043,7 @@ func (s *PersonalSignedInAgentsService) ListAll(ctx context.Context, params Pers
 //
 // `DELETE /api/v1/me/signed-in-agents/{agentType}`. Requires `session:read`.
 func (s *PersonalSignedInAgentsService) Delete(ctx context.Context, agentType string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/me/signed-in-agents/{agentType}", path: []any{agentType}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/me/signed-in-agents/{agentType}", path: []any{agentType}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // SignedInAgentsService has the endpoints of Client.SignedInAgents.
@@ -3066,7 +3066,7 @@ func (s *SignedInAgentsService) ListAll(ctx context.Context, params SignedInAgen
 //
 // `DELETE /api/v1/signed-in-agents/{agentType}`.
 func (s *SignedInAgentsService) Delete(ctx context.Context, agentType string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/signed-in-agents/{agentType}", path: []any{agentType}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/signed-in-agents/{agentType}", path: []any{agentType}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // Claim makes an unused sign-in the caller's personal one in their tenant. Fails with `FORBIDDEN` if the operators' journal shows that somebody
@@ -3074,7 +3074,7 @@ func (s *SignedInAgentsService) Delete(ctx context.Context, agentType string, op
 //
 // `POST /api/v1/signed-in-agents/{agentType}/claim`.
 func (s *SignedInAgentsService) Claim(ctx context.Context, agentType string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "POST /api/v1/signed-in-agents/{agentType}/claim", path: []any{agentType}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "POST /api/v1/signed-in-agents/{agentType}/claim", path: []any{agentType}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // InvitationsService has the endpoints of Client.Invitations.
@@ -3104,7 +3104,7 @@ func (s *InvitationsService) Create(ctx context.Context, body NewInvitation, opt
 //
 // `DELETE /api/v1/invitations/{invitationId}`. Requires `member:write`.
 func (s *InvitationsService) Delete(ctx context.Context, invitationID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/invitations/{invitationId}", path: []any{invitationID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/invitations/{invitationId}", path: []any{invitationID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // Accept makes the caller a member of the tenant in their token. An invitation works once. Members keep their role. Fails with `NOT_FOUND` if
@@ -3177,7 +3177,7 @@ func (s *IntegrationsService) Write(ctx context.Context, integration string, bod
 //
 // `DELETE /api/v1/integrations/{integration}`. Requires `integration:manage`.
 func (s *IntegrationsService) Delete(ctx context.Context, integration string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/integrations/{integration}", path: []any{integration}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/integrations/{integration}", path: []any{integration}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // WebhooksService has the endpoints of Client.Webhooks.
@@ -3217,14 +3217,14 @@ func (s *WebhooksService) Read(ctx context.Context, webhookID string, options ..
 //
 // `PATCH /api/v1/webhooks/{webhookId}`. Requires `integration:manage` and `audit:read`.
 func (s *WebhooksService) Update(ctx context.Context, webhookID string, body WebhookPatch, options ...CallOption) (*Webhook, error) {
-	return fetch[*Webhook](ctx, s.client, &call{route: "PATCH /api/v1/webhooks/{webhookId}", path: []any{webhookID}, body: body, statuses: []int{200}, options: options})
+	return fetch[*Webhook](ctx, s.client, &call{route: "PATCH /api/v1/webhooks/{webhookId}", path: []any{webhookID}, body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // Delete deletes a webhook with its deliveries.
 //
 // `DELETE /api/v1/webhooks/{webhookId}`. Requires `integration:manage`.
 func (s *WebhooksService) Delete(ctx context.Context, webhookID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/webhooks/{webhookId}", path: []any{webhookID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/webhooks/{webhookId}", path: []any{webhookID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // Test sends an entry of the type `webhook.tested` to the endpoint, once, and returns the result. Works for disabled webhooks, too.
@@ -3295,7 +3295,7 @@ func (s *TenantsService) Read(ctx context.Context, tenantID string, options ...C
 //
 // `PATCH /api/v1/tenants/{tenantId}`.
 func (s *TenantsService) Update(ctx context.Context, tenantID string, body TenantPatch, options ...CallOption) (*Tenant, error) {
-	return fetch[*Tenant](ctx, s.client, &call{route: "PATCH /api/v1/tenants/{tenantId}", path: []any{tenantID}, body: body, statuses: []int{200}, options: options})
+	return fetch[*Tenant](ctx, s.client, &call{route: "PATCH /api/v1/tenants/{tenantId}", path: []any{tenantID}, body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // Invite creates the link for the first owner of a tenant, in place of earlier ones. Fails with `CONFLICT` if the tenant has members, who decide
@@ -3375,7 +3375,7 @@ func (s *FlagsService) Read(ctx context.Context, options ...CallOption) (*FlagSe
 //
 // `PUT /api/v1/flags`.
 func (s *FlagsService) Write(ctx context.Context, body FlagSet, options ...CallOption) (*FlagSet, error) {
-	return fetch[*FlagSet](ctx, s.client, &call{route: "PUT /api/v1/flags", body: body, statuses: []int{200}, options: options})
+	return fetch[*FlagSet](ctx, s.client, &call{route: "PUT /api/v1/flags", body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // ReadEnabled returns the flags that are on for the caller's tenant.
@@ -3564,7 +3564,7 @@ func (s *BillingService) ReadBudget(ctx context.Context, options ...CallOption) 
 //
 // `PUT /api/v1/billing/budget`. Requires `billing:write`.
 func (s *BillingService) WriteBudget(ctx context.Context, body Budget, options ...CallOption) (*TenantBudget, error) {
-	return fetch[*TenantBudget](ctx, s.client, &call{route: "PUT /api/v1/billing/budget", body: body, statuses: []int{200}, options: options})
+	return fetch[*TenantBudget](ctx, s.client, &call{route: "PUT /api/v1/billing/budget", body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // AutomationsService has the endpoints of Client.Automations.
@@ -3594,7 +3594,7 @@ func (s *AutomationsService) Create(ctx context.Context, body NewAutomation, opt
 //
 // `POST /api/v1/automations/preview`. Requires `automation:read`.
 func (s *AutomationsService) Preview(ctx context.Context, body TriggerPreview, options ...CallOption) (*PlannedRuns, error) {
-	return fetch[*PlannedRuns](ctx, s.client, &call{route: "POST /api/v1/automations/preview", body: body, statuses: []int{200}, options: options})
+	return fetch[*PlannedRuns](ctx, s.client, &call{route: "POST /api/v1/automations/preview", body: body, statuses: []int{200}, mode: modeKeyed, options: options})
 }
 
 // Read returns an automation. Its `ETag` also changes with its runs, but `If-Match` compares its settings only.
@@ -3615,7 +3615,7 @@ func (s *AutomationsService) Update(ctx context.Context, automationID string, bo
 //
 // `DELETE /api/v1/automations/{automationId}`. Requires `automation:write`.
 func (s *AutomationsService) Delete(ctx context.Context, automationID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/automations/{automationId}", path: []any{automationID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/automations/{automationId}", path: []any{automationID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // Run starts a run of an automation of the caller, even if it is paused. The policy `overlap` applies.
@@ -3947,7 +3947,7 @@ func (s *PairedDevicesService) ListAll(ctx context.Context, params PairedDevices
 //
 // `DELETE /api/v1/paired-devices/{pairedDeviceId}`.
 func (s *PairedDevicesService) Delete(ctx context.Context, pairedDeviceID string, options ...CallOption) error {
-	return perform(ctx, s.client, &call{route: "DELETE /api/v1/paired-devices/{pairedDeviceId}", path: []any{pairedDeviceID}, statuses: []int{204}, options: options})
+	return perform(ctx, s.client, &call{route: "DELETE /api/v1/paired-devices/{pairedDeviceId}", path: []any{pairedDeviceID}, statuses: []int{204}, mode: modeKeyed, options: options})
 }
 
 // OperationsService has the endpoints of Client.Operations.

@@ -168,7 +168,8 @@ export const ERROR_CODES: Readonly<Record<ErrorCode, ErrorCodeFacts>> = {
   OWNER_UNAVAILABLE: { status: 503, rpcCode: -32049, retryable: true },
   /**
    * The gateway that owns the session or room failed while it handled the request, which may have taken effect. Read the resource
-   * before sending the request again. A request with an `Idempotency-Key` is repeated instead.
+   * before sending the request again. A request with an `Idempotency-Key` is repeated instead. A message fails with it if the
+   * first one with its `idempotencyKey` has no reply.
    */
   OUTCOME_UNKNOWN: { status: 502, rpcCode: -32062, retryable: false },
   /**

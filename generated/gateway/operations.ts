@@ -460,6 +460,12 @@ export interface SessionsUpdateInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: SessionPatch;
 }
 
@@ -471,6 +477,12 @@ export interface SessionsDeleteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type SessionsDeleteResult = { status: 204 };
@@ -642,7 +654,14 @@ export interface PreparedSessionPrepareInput {
 
 export type PreparedSessionPrepareResult = { status: 204 };
 
-export type PreparedSessionDiscardInput = Record<string, never>;
+export interface PreparedSessionDiscardInput {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
+}
 
 export type PreparedSessionDiscardResult = { status: 204 };
 
@@ -718,6 +737,12 @@ export interface SessionInvitationsInviteInput {
   sessionId: SessionId;
   /** ID or email address of the member. */
   userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type SessionInvitationsInviteResult = { status: 200; body: Session; headers: { etag: string } };
@@ -726,6 +751,12 @@ export interface SessionInvitationsUninviteInput {
   sessionId: SessionId;
   /** ID or email address of the member. */
   userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type SessionInvitationsUninviteResult = { status: 204 };
@@ -742,6 +773,12 @@ export type PrivateSessionsListResult = { status: 200; body: PrivateSessionPage 
 export interface PrivateSessionsOpenInput {
   /** ID of the session. */
   privateSessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type PrivateSessionsOpenResult = { status: 200; body: Session; headers: { etag: string } };
@@ -755,6 +792,12 @@ export type SessionQueueListResult = { status: 200; body: TurnQueue };
 export interface SessionQueueUpdateInput {
   sessionId: SessionId;
   turnId: TurnId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: QueuedTurnPatch;
 }
 
@@ -763,12 +806,24 @@ export type SessionQueueUpdateResult = { status: 200; body: TurnReceipt };
 export interface SessionQueueWithdrawInput {
   sessionId: SessionId;
   turnId: TurnId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type SessionQueueWithdrawResult = { status: 204 };
 
 export interface SessionPausesResumeInput {
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: PauseEnd;
 }
 
@@ -776,12 +831,24 @@ export type SessionPausesResumeResult = { status: 204 };
 
 export interface SessionPausesStopInput {
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type SessionPausesStopResult = { status: 204 };
 
 export interface LimitChoicesWriteInput {
   agentType: AgentType;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: LimitChoice;
 }
 
@@ -795,6 +862,12 @@ export type SessionSettingsReadResult = { status: 200; body: AgentSettings };
 
 export interface SessionSettingsUpdateInput {
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: AgentSettingsPatch;
 }
 
@@ -812,6 +885,12 @@ export interface SessionValuesUpdateInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: SessionValueSet;
 }
 
@@ -970,6 +1049,12 @@ export type SessionProcessesCreateResult = { status: 201; body: SessionProcess }
 export interface SessionProcessesDeleteInput {
   sessionId: SessionId;
   processId: ProcessId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type SessionProcessesDeleteResult = { status: 204 };
@@ -1012,6 +1097,12 @@ export interface RepositoriesUpdateInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: RepositoryPatch;
 }
 
@@ -1023,6 +1114,12 @@ export interface RepositoriesDeleteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type RepositoriesDeleteResult = { status: 204 };
@@ -1083,6 +1180,12 @@ export type RepositorySetupsProposeResult = { status: 200; body: SetupProposal }
 
 export interface RepositorySetupsStoreInput {
   repositoryId: RepositoryId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type RepositorySetupsStoreResult = { status: 200; body: SetupFile };
@@ -1099,6 +1202,12 @@ export type PermissionRulesListResult = { status: 200; body: PermissionRulePage 
 export interface PermissionRulesDeleteInput {
   /** ID of the rule. */
   ruleId: Uuid;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type PermissionRulesDeleteResult = { status: 204 };
@@ -1113,6 +1222,12 @@ export type SessionHostGrantsReadResult = { status: 200; body: SessionHostAccess
 
 export interface SessionHostGrantsCreateInput {
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: NewHostGrant;
 }
 
@@ -1122,6 +1237,12 @@ export interface SessionHostGrantsDeleteInput {
   sessionId: SessionId;
   /** ID of the grant. */
   grantId: Uuid;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type SessionHostGrantsDeleteResult = { status: 204 };
@@ -1138,6 +1259,12 @@ export type HostGrantsListResult = { status: 200; body: HostGrantPage };
 export interface HostGrantsDeleteInput {
   /** ID of the grant. */
   grantId: Uuid;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type HostGrantsDeleteResult = { status: 204 };
@@ -1409,6 +1536,12 @@ export type SessionPullRequestsMergeResult = { status: 200; body: SessionPullReq
 
 export interface SessionPullRequestsCancelAutoMergeInput {
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type SessionPullRequestsCancelAutoMergeResult = { status: 200; body: SessionPullRequest };
@@ -1469,12 +1602,24 @@ export type SessionPullRequestsRerunChecksResult = { status: 200; body: SessionP
 
 export interface SessionPullRequestsDeleteBranchInput {
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type SessionPullRequestsDeleteBranchResult = { status: 200; body: SessionPullRequest };
 
 export interface SessionBranchNamesRenameInput {
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: BranchName;
 }
 
@@ -1902,6 +2047,12 @@ export type FilesReadResult = { status: 200; body: UploadedFile; headers: { etag
 
 export interface FilesDeleteInput {
   fileId: FileId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
@@ -2014,6 +2165,12 @@ export interface UploadsDeleteInput {
   uploadId: FileId;
   /** Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`. */
   tusResumable?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type UploadsDeleteResult = { status: 204 };
@@ -2062,6 +2219,12 @@ export interface AgentsDeleteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type AgentsDeleteResult = { status: 204 };
@@ -2113,6 +2276,12 @@ export type AgentProgramsReadNewestResult = { status: 200; body: AgentProgramVer
 export interface AgentProgramsInstallInput {
   /** The `id` of a listed program, for example `claude-code`. */
   programId: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: AgentProgramVersion;
 }
 
@@ -2145,6 +2314,12 @@ export type SessionMcpServersWriteResult = { status: 200; body: McpServer };
 export interface SessionMcpServersDeleteInput {
   sessionId: SessionId;
   name: McpServerName;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type SessionMcpServersDeleteResult = { status: 204 };
@@ -2170,6 +2345,12 @@ export type AgentMcpServersWriteResult = { status: 200; body: McpServer };
 export interface AgentMcpServersDeleteInput {
   agentType: AgentType;
   name: McpServerName;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type AgentMcpServersDeleteResult = { status: 204 };
@@ -2206,6 +2387,12 @@ export interface McpServersDeleteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type McpServersDeleteResult = { status: 204 };
@@ -2234,6 +2421,12 @@ export type McpConnectionsCompleteResult = { status: 200; body: McpConnection };
 
 export interface McpConnectionsDeleteInput {
   name: McpServerName;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type McpConnectionsDeleteResult = { status: 204 };
@@ -2251,6 +2444,12 @@ export interface MeUpdatePreferencesInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: PreferencesPatch;
 }
 
@@ -2288,6 +2487,12 @@ export interface MeDeleteDeviceInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type MeDeleteDeviceResult = { status: 204 };
@@ -2309,6 +2514,12 @@ export interface MembersListInput {
 export type MembersListResult = { status: 200; body: MemberPage };
 
 export interface MembersCreateInput {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: NewMember;
 }
 
@@ -2322,6 +2533,12 @@ export type MembersReadResult = { status: 200; body: Member };
 
 export interface MembersUpdateInput {
   userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: MemberPatch;
 }
 
@@ -2344,12 +2561,24 @@ export interface MembersDeleteInput {
    * else the owner who joined first.
    */
   successor?: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type MembersDeleteResult = { status: 204 };
 
 export interface MembersEraseInput {
   userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type MembersEraseResult = { status: 204 };
@@ -2439,12 +2668,24 @@ export interface TenantSettingsUpdateInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: SettingsPatch;
 }
 
 export type TenantSettingsUpdateResult = { status: 200; body: Settings; headers: { etag: string } };
 
 export interface RetentionPreviewInput {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: RetentionPreviewRequest;
 }
 
@@ -2452,6 +2693,12 @@ export type RetentionPreviewResult = { status: 200; body: RetentionPreview };
 
 export interface RetentionPreviewAutomationInput {
   automationId: AutomationId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: RetentionPreviewRequest;
 }
 
@@ -2490,6 +2737,12 @@ export interface ProjectsUpdateInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: ProjectPatch;
 }
 
@@ -2501,6 +2754,12 @@ export interface ProjectsDeleteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type ProjectsDeleteResult = { status: 204 };
@@ -2538,6 +2797,12 @@ export interface RoomsUpdateInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: RoomPatch;
 }
 
@@ -2549,6 +2814,12 @@ export interface RoomsDeleteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type RoomsDeleteResult = { status: 204 };
@@ -2556,6 +2827,12 @@ export type RoomsDeleteResult = { status: 204 };
 export interface RoomsInviteInput {
   roomId: RoomId;
   userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type RoomsInviteResult = { status: 200; body: Room; headers: { etag: string } };
@@ -2563,6 +2840,12 @@ export type RoomsInviteResult = { status: 200; body: Room; headers: { etag: stri
 export interface RoomsUninviteInput {
   roomId: RoomId;
   userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type RoomsUninviteResult = { status: 204 };
@@ -2622,6 +2905,12 @@ export interface RoomTokensCreateInput {
 export type RoomTokensCreateResult = { status: 200; body: RoomToken };
 
 export interface RoomTokensRevokeInput {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: RoomTokenRevocation;
 }
 
@@ -2654,6 +2943,12 @@ export interface ApiKeysUpdateInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: ApiKeyPatch;
 }
 
@@ -2665,6 +2960,12 @@ export interface ApiKeysDeleteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type ApiKeysDeleteResult = { status: 204 };
@@ -2697,6 +2998,12 @@ export interface RolesWriteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: WithDefaults<NewRole, "description">;
 }
 
@@ -2708,6 +3015,12 @@ export interface RolesDeleteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type RolesDeleteResult = { status: 204 };
@@ -2801,6 +3114,12 @@ export type SkillsReadResult = { status: 200; body: SkillContent; headers: { eta
 
 export interface SkillsReplaceInput {
   skillId: SkillId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
@@ -2817,6 +3136,12 @@ export interface SkillsDeleteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type SkillsDeleteResult = { status: 204 };
@@ -2956,6 +3281,12 @@ export interface SignInProvidersDeleteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type SignInProvidersDeleteResult = { status: 204 };
@@ -2972,6 +3303,12 @@ export interface DirectoriesWriteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: DirectoryRules;
 }
 
@@ -2985,6 +3322,12 @@ export type DirectoriesCreateTokenResult = { status: 200; body: ScimToken };
 
 export interface DirectoriesDeleteTokenInput {
   name: SignInProviderName;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type DirectoriesDeleteTokenResult = { status: 204 };
@@ -3033,6 +3376,12 @@ export interface CredentialsDeleteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type CredentialsDeleteResult = { status: 204 };
@@ -3069,6 +3418,12 @@ export interface PersonalCredentialsDeleteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type PersonalCredentialsDeleteResult = { status: 204 };
@@ -3112,6 +3467,12 @@ export type PersonalSignedInAgentsListResult = { status: 200; body: SignedInAgen
 
 export interface PersonalSignedInAgentsDeleteInput {
   agentType: AgentType;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type PersonalSignedInAgentsDeleteResult = { status: 204 };
@@ -3127,12 +3488,24 @@ export type SignedInAgentsListResult = { status: 200; body: SignedInAgentPage };
 
 export interface SignedInAgentsDeleteInput {
   agentType: AgentType;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type SignedInAgentsDeleteResult = { status: 204 };
 
 export interface SignedInAgentsClaimInput {
   agentType: AgentType;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type SignedInAgentsClaimResult = { status: 204 };
@@ -3154,6 +3527,12 @@ export type InvitationsCreateResult = { status: 201; body: InvitationWithToken }
 
 export interface InvitationsDeleteInput {
   invitationId: InvitationId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type InvitationsDeleteResult = { status: 204 };
@@ -3197,6 +3576,12 @@ export interface IntegrationsDeleteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type IntegrationsDeleteResult = { status: 204 };
@@ -3228,6 +3613,12 @@ export interface WebhooksUpdateInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: WebhookPatch;
 }
 
@@ -3239,6 +3630,12 @@ export interface WebhooksDeleteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type WebhooksDeleteResult = { status: 204 };
@@ -3321,6 +3718,12 @@ export interface TenantsUpdateInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: TenantPatch;
 }
 
@@ -3394,6 +3797,12 @@ export interface FlagsWriteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: FlagSet;
 }
 
@@ -3584,6 +3993,12 @@ export interface BillingWriteBudgetInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: Budget;
 }
 
@@ -3611,6 +4026,12 @@ export interface AutomationsCreateInput {
 export type AutomationsCreateResult = { status: 201; body: Automation; headers: { location: string; etag: string } };
 
 export interface AutomationsPreviewInput {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
   body: WithDefaults<TriggerPreview, "count">;
 }
 
@@ -3639,6 +4060,12 @@ export interface AutomationsDeleteInput {
   ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type AutomationsDeleteResult = { status: 204 };
@@ -3949,6 +4376,12 @@ export type PairedDevicesListResult = { status: 200; body: PairedDevicePage };
 
 export interface PairedDevicesDeleteInput {
   pairedDeviceId: PairedDeviceId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  idempotencyKey?: string;
 }
 
 export type PairedDevicesDeleteResult = { status: 204 };

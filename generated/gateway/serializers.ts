@@ -473,7 +473,9 @@ import type {
 } from "./types.ts";
 
 export function serializeWelcome(value: Untyped<Welcome>): string {
-  return "{\"type\":\"welcome\",\"protocolVersion\":" + jsonNumber(value.protocolVersion) + ",\"supportedVersions\":" + jsonOf(value.supportedVersions) + ",\"requiresAuth\":" + value.requiresAuth + ",\"server\":" + serializeServerInfo(value.server) + "}";
+  let json = "{\"type\":\"welcome\",\"protocolVersion\":" + jsonNumber(value.protocolVersion) + ",\"supportedVersions\":" + jsonOf(value.supportedVersions) + ",\"requiresAuth\":" + value.requiresAuth + ",\"server\":" + serializeServerInfo(value.server);
+  if (value.idempotencyKeys !== undefined) json += ",\"idempotencyKeys\":" + value.idempotencyKeys;
+  return json + "}";
 }
 
 export function serializeConnected(value: Untyped<Connected>): string {

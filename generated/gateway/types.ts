@@ -1363,6 +1363,12 @@ export interface AnswerQuestion {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+   * and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+   * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+   */
+  idempotencyKey?: string;
   /** Question or permission request to answer. */
   requestId: RequestId;
   /** Answers to a question, by the names of its `fields`. */
@@ -1608,6 +1614,12 @@ export interface ArchiveSession {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+   * and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+   * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+   */
+  idempotencyKey?: string;
 }
 
 /** An automation in an archive, without its runs and secrets. */
@@ -2523,6 +2535,12 @@ export interface ChangeQueuedTurn {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+   * and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+   * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+   */
+  idempotencyKey?: string;
   /** The queued turn. */
   turnId: TurnId;
   /** New prompt. By default the prompt stays the same. Attachments always do. */
@@ -3339,6 +3357,12 @@ export interface CreateSession {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   /**
+   * Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+   * and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+   * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+   */
+  idempotencyKey?: string;
+  /**
    * Type of agent to run, as listed in the agent catalogue. Fails with `AGENT_NOT_FOUND` if unknown. Required unless the
    * project has a default.
    */
@@ -3510,6 +3534,12 @@ export interface DeleteSession {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+   * and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+   * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+   */
+  idempotencyKey?: string;
 }
 
 /**
@@ -7072,6 +7102,12 @@ export interface ManageMembers {
   type: "manage_members";
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
+  /**
+   * Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+   * and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+   * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+   */
+  idempotencyKey?: string;
   /** Operation to perform. `list` changes nothing. */
   action: "list" | "add" | "set_role" | "remove";
   /** ID or email address of the user to add, change or remove. Required unless `action` is `list`. */
@@ -9534,6 +9570,12 @@ export interface RenameSession {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+   * and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+   * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+   */
+  idempotencyKey?: string;
   /** New display name of the session. */
   name: SessionName;
 }
@@ -9853,6 +9895,12 @@ export interface RestoreFile {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+   * and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+   * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+   */
+  idempotencyKey?: string;
   /** Path of the file, relative to the workspace. */
   path: string;
   /** Version to restore, as listed by `file_history`. Fails with `ITERATION_NOT_FOUND` if unknown. */
@@ -10144,6 +10192,12 @@ export interface RewindSession {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+   * and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+   * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+   */
+  idempotencyKey?: string;
   /** First turn to rewind. */
   turnId: TurnId;
   /**
@@ -11496,6 +11550,12 @@ export interface SetMode {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+   * and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+   * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+   */
+  idempotencyKey?: string;
   /** The new mode, one of those in `settings.updated`. */
   modeId: string;
 }
@@ -11509,6 +11569,12 @@ export interface SetOption {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+   * and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+   * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+   */
+  idempotencyKey?: string;
   /** The option, one of those in `settings.updated`. */
   optionId: string;
   /** The new value: one of the option's `choices`, or true or false. */
@@ -11975,6 +12041,12 @@ export interface StartConversation {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+   * and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+   * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+   */
+  idempotencyKey?: string;
   /** Summary that the agent receives in place of the earlier turns. By default it receives nothing of them. */
   summary?: ConversationSummary;
   /**
@@ -12060,6 +12132,12 @@ export interface Steer {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+   * and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+   * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+   */
+  idempotencyKey?: string;
   /** Guidance for the agent. */
   content: Prompt;
 }
@@ -12112,6 +12190,12 @@ export interface StopTurn {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+   * and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+   * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+   */
+  idempotencyKey?: string;
 }
 
 /**
@@ -13286,6 +13370,12 @@ export interface UnarchiveSession {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+   * and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+   * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+   */
+  idempotencyKey?: string;
 }
 
 /** An operation of git that has stopped halfway in a workspace. */
@@ -13758,6 +13848,8 @@ export interface Welcome {
   supportedVersions: number[];
   /** True if the client must send `authenticate` first; false if the upgrade request has already authenticated it. */
   requiresAuth: boolean;
+  /** True if the server supports the `idempotencyKey` of messages. Other servers ignore it, and would handle a repeated message twice. */
+  idempotencyKeys?: boolean;
   server: ServerInfo;
 }
 
@@ -13771,6 +13863,12 @@ export interface WithdrawTurn {
   /** Correlation ID. The reply or error echoes it. */
   ref?: Ref;
   sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+   * and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+   * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+   */
+  idempotencyKey?: string;
   /** The queued turn. */
   turnId: TurnId;
 }

@@ -74,7 +74,7 @@ const schema_3d3f439cb5f9 = {"type":"string","enum":["owner","admin","billing_ad
 
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
-const schema_982b36b40225 = {"type":"object","properties":{"type":{"type":"string","const":"manage_members"},"ref":{"$ref":"spec://protocol/#/$defs/Ref"},"action":{"type":"string","enum":["list","add","set_role","remove"]},"userId":{"$ref":"spec://protocol/#/$defs/UserId"},"role":{"$ref":"spec://protocol/#/$defs/Role"},"customRole":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["type","action"]};
+const schema_5b4dbcd0692d = {"type":"object","properties":{"type":{"type":"string","const":"manage_members"},"ref":{"$ref":"spec://protocol/#/$defs/Ref"},"idempotencyKey":{"type":"string","minLength":1,"maxLength":255},"action":{"type":"string","enum":["list","add","set_role","remove"]},"userId":{"$ref":"spec://protocol/#/$defs/UserId"},"role":{"$ref":"spec://protocol/#/$defs/Role"},"customRole":{"$ref":"spec://protocol/#/$defs/RoleName"}},"required":["type","action"]};
 
 const schema_c4a876f480c5 = {"type":"object","properties":{"type":{"type":"string","const":"run_turn"},"ref":{"$ref":"spec://protocol/#/$defs/Ref"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"text":{"$ref":"spec://protocol/#/$defs/Prompt"},"clientTurnId":{"$ref":"spec://protocol/#/$defs/ClientTurnId"},"whenBusy":{"type":"string","enum":["reject","queue","interrupt"],"default":"reject"},"writtenBy":{"type":"string","const":"gateway"},"whenLimited":{"type":"string","enum":["wait","fail"]},"attachments":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/Attachment"},"maxItems":20}},"required":["type","sessionId","text"]};
 
@@ -1163,18 +1163,45 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.requestId !== undefined){
-let data3 = data.requestId;
+if(data.idempotencyKey !== undefined){
+let data3 = data.idempotencyKey;
 const _errs9 = errors;
-const _errs10 = errors;
-if(errors === _errs10){
+if(errors === _errs9){
 if(typeof data3 === "string"){
-if(data3.length > 128 && func_0044e423799d(data3) > 128){
-validate_whole_AnswerQuestion.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
+if(data3.length > 255 && func_0044e423799d(data3) > 255){
+validate_whole_AnswerQuestion.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
+validate_whole_AnswerQuestion.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_AnswerQuestion.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.requestId !== undefined){
+let data4 = data.requestId;
+const _errs11 = errors;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(data4.length > 128 && func_0044e423799d(data4) > 128){
+validate_whole_AnswerQuestion.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
+return false;
+}
+else {
+if(data4.length < 1){
 validate_whole_AnswerQuestion.errors = [{instancePath:instancePath+"/requestId",schemaPath:"spec://protocol/#/$defs/RequestId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -1185,41 +1212,41 @@ validate_whole_AnswerQuestion.errors = [{instancePath:instancePath+"/requestId",
 return false;
 }
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs11 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.answers !== undefined){
-let data4 = data.answers;
-const _errs12 = errors;
-if(errors === _errs12){
-if(data4 && typeof data4 == "object" && !Array.isArray(data4)){
+let data5 = data.answers;
+const _errs14 = errors;
+if(errors === _errs14){
+if(data5 && typeof data5 == "object" && !Array.isArray(data5)){
 }
 else {
 validate_whole_AnswerQuestion.errors = [{instancePath:instancePath+"/answers",schemaPath:"#/properties/answers/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = _errs14 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.optionId !== undefined){
-let data5 = data.optionId;
-const _errs15 = errors;
-const _errs16 = errors;
-if(errors === _errs16){
-if(typeof data5 === "string"){
-if(data5.length > 128 && func_0044e423799d(data5) > 128){
+let data6 = data.optionId;
+const _errs17 = errors;
+const _errs18 = errors;
+if(errors === _errs18){
+if(typeof data6 === "string"){
+if(data6.length > 128 && func_0044e423799d(data6) > 128){
 validate_whole_AnswerQuestion.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
 }
 else {
-if(data5.length < 1){
+if(data6.length < 1){
 validate_whole_AnswerQuestion.errors = [{instancePath:instancePath+"/optionId",schemaPath:"spec://protocol/#/$defs/OptionId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -1230,18 +1257,19 @@ validate_whole_AnswerQuestion.errors = [{instancePath:instancePath+"/optionId",s
 return false;
 }
 }
-var valid0 = _errs15 === errors;
+var valid0 = _errs17 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-const _errs18 = errors;
+const _errs20 = errors;
 if(typeof data.dismissed !== "boolean"){
 validate_whole_AnswerQuestion.errors = [{instancePath:instancePath+"/dismissed",schemaPath:"#/properties/dismissed/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs18 === errors;
+var valid0 = _errs20 === errors;
+}
 }
 }
 }
@@ -1338,6 +1366,34 @@ var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.idempotencyKey !== undefined){
+let data3 = data.idempotencyKey;
+const _errs9 = errors;
+if(errors === _errs9){
+if(typeof data3 === "string"){
+if(data3.length > 255 && func_0044e423799d(data3) > 255){
+validate_whole_ArchiveSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data3.length < 1){
+validate_whole_ArchiveSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_ArchiveSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -1647,22 +1703,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.turnId !== undefined){
-let data3 = data.turnId;
+if(data.idempotencyKey !== undefined){
+let data3 = data.idempotencyKey;
 const _errs9 = errors;
-const _errs10 = errors;
+if(errors === _errs9){
 if(typeof data3 === "string"){
-func_223810ecdb56(data3, data, "turnId");
+if(data3.length > 255 && func_0044e423799d(data3) > 255){
+validate_whole_ChangeQueuedTurn.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
 }
-if(errors === _errs10){
-if(typeof data3 === "string"){
-if(!pattern_64183f370c71.test(data3)){
-validate_whole_ChangeQueuedTurn.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+else {
+if(data3.length < 1){
+validate_whole_ChangeQueuedTurn.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
+}
 else {
-validate_whole_ChangeQueuedTurn.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate_whole_ChangeQueuedTurn.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -1672,18 +1730,43 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.text !== undefined){
-let data4 = data.text;
+if(data.turnId !== undefined){
+let data4 = data.turnId;
+const _errs11 = errors;
 const _errs12 = errors;
-const _errs13 = errors;
-if(errors === _errs13){
 if(typeof data4 === "string"){
-if(data4.length > 100000 && func_0044e423799d(data4) > 100000){
+func_223810ecdb56(data4, data, "turnId");
+}
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(!pattern_64183f370c71.test(data4)){
+validate_whole_ChangeQueuedTurn.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate_whole_ChangeQueuedTurn.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.text !== undefined){
+let data5 = data.text;
+const _errs14 = errors;
+const _errs15 = errors;
+if(errors === _errs15){
+if(typeof data5 === "string"){
+if(data5.length > 100000 && func_0044e423799d(data5) > 100000){
 validate_whole_ChangeQueuedTurn.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
 return false;
 }
 else {
-if(data4.length < 1){
+if(data5.length < 1){
 validate_whole_ChangeQueuedTurn.errors = [{instancePath:instancePath+"/text",schemaPath:"spec://protocol/#/$defs/Prompt/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -1694,31 +1777,32 @@ validate_whole_ChangeQueuedTurn.errors = [{instancePath:instancePath+"/text",sch
 return false;
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = _errs14 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.position !== undefined){
-let data5 = data.position;
-const _errs15 = errors;
-if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
+let data6 = data.position;
+const _errs17 = errors;
+if(!(((typeof data6 == "number") && (!(data6 % 1) && !isNaN(data6))) && (isFinite(data6)))){
 validate_whole_ChangeQueuedTurn.errors = [{instancePath:instancePath+"/position",schemaPath:"#/properties/position/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs15){
-if((typeof data5 == "number") && (isFinite(data5))){
-if(data5 < 1 || isNaN(data5)){
+if(errors === _errs17){
+if((typeof data6 == "number") && (isFinite(data6))){
+if(data6 < 1 || isNaN(data6)){
 validate_whole_ChangeQueuedTurn.errors = [{instancePath:instancePath+"/position",schemaPath:"#/properties/position/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid0 = _errs15 === errors;
+var valid0 = _errs17 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -1795,23 +1879,50 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.agentType !== undefined){
-let data2 = data.agentType;
+if(data.idempotencyKey !== undefined){
+let data2 = data.idempotencyKey;
 const _errs6 = errors;
-const _errs7 = errors;
-if(errors === _errs7){
+if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern_55c966bf99d2.test(data2)){
-validate_whole_CreateSession.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
-if(data2.length > 64 && func_0044e423799d(data2) > 64){
-validate_whole_CreateSession.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+if(data2.length > 255 && func_0044e423799d(data2) > 255){
+validate_whole_CreateSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data2.length < 1){
+validate_whole_CreateSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_CreateSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs6 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.agentType !== undefined){
+let data3 = data.agentType;
+const _errs8 = errors;
+const _errs9 = errors;
+if(errors === _errs9){
+if(typeof data3 === "string"){
+if(!pattern_55c966bf99d2.test(data3)){
+validate_whole_CreateSession.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
+return false;
+}
+else {
+if(data3.length > 64 && func_0044e423799d(data3) > 64){
+validate_whole_CreateSession.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+return false;
+}
+else {
+if(data3.length < 1){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -1823,23 +1934,23 @@ validate_whole_CreateSession.errors = [{instancePath:instancePath+"/agentType",s
 return false;
 }
 }
-var valid0 = _errs6 === errors;
+var valid0 = _errs8 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
-let data3 = data.name;
-const _errs9 = errors;
-const _errs10 = errors;
-if(errors === _errs10){
-if(typeof data3 === "string"){
-if(data3.length > 200 && func_0044e423799d(data3) > 200){
+let data4 = data.name;
+const _errs11 = errors;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(data4.length > 200 && func_0044e423799d(data4) > 200){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
-if(data3.length < 1){
+if(data4.length < 1){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -1850,35 +1961,35 @@ validate_whole_CreateSession.errors = [{instancePath:instancePath+"/name",schema
 return false;
 }
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs11 === errors;
 if(valid0){
 if(data.visibility !== undefined){
-let data4 = data.visibility;
-const _errs12 = errors;
-if(typeof data4 !== "string"){
+let data5 = data.visibility;
+const _errs14 = errors;
+if(typeof data5 !== "string"){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/SessionVisibility/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!((data4 === "tenant") || (data4 === "private"))){
+if(!((data5 === "tenant") || (data5 === "private"))){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/visibility",schemaPath:"spec://protocol/#/$defs/SessionVisibility/enum",keyword:"enum",params:{allowedValues: schema_fe340a616086.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid0 = _errs12 === errors;
+var valid0 = _errs14 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.projectId !== undefined){
-let data5 = data.projectId;
-const _errs15 = errors;
-const _errs16 = errors;
-if(typeof data5 === "string"){
-func_223810ecdb56(data5, data, "projectId");
+let data6 = data.projectId;
+const _errs17 = errors;
+const _errs18 = errors;
+if(typeof data6 === "string"){
+func_223810ecdb56(data6, data, "projectId");
 }
-if(errors === _errs16){
-if(typeof data5 === "string"){
-if(!pattern_64183f370c71.test(data5)){
+if(errors === _errs18){
+if(typeof data6 === "string"){
+if(!pattern_64183f370c71.test(data6)){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
@@ -1888,27 +1999,27 @@ validate_whole_CreateSession.errors = [{instancePath:instancePath+"/projectId",s
 return false;
 }
 }
-var valid0 = _errs15 === errors;
+var valid0 = _errs17 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.repository !== undefined){
-let data6 = data.repository;
-const _errs18 = errors;
-const _errs19 = errors;
-let valid6 = false;
+let data7 = data.repository;
 const _errs20 = errors;
-if(!(validate_type_RepositoryReference(data6, {instancePath:instancePath+"/repository",parentData:data,parentDataProperty:"repository",rootData}))){
+const _errs21 = errors;
+let valid6 = false;
+const _errs22 = errors;
+if(!(validate_type_RepositoryReference(data7, {instancePath:instancePath+"/repository",parentData:data,parentDataProperty:"repository",rootData}))){
 vErrors = vErrors === null ? validate_type_RepositoryReference.errors : vErrors.concat(validate_type_RepositoryReference.errors);
 errors = vErrors.length;
 }
-var _valid0 = _errs20 === errors;
+var _valid0 = _errs22 === errors;
 valid6 = valid6 || _valid0;
 if(!valid6){
-const _errs21 = errors;
-if(data6 !== null){
+const _errs23 = errors;
+if(data7 !== null){
 const err0 = {instancePath:instancePath+"/repository",schemaPath:"#/properties/repository/anyOf/1/type",keyword:"type",params:{type: "null"},message:"must be null"};
 if(vErrors === null){
 vErrors = [err0];
@@ -1918,7 +2029,7 @@ vErrors.push(err0);
 }
 errors++;
 }
-var _valid0 = _errs21 === errors;
+var _valid0 = _errs23 === errors;
 valid6 = valid6 || _valid0;
 }
 if(!valid6){
@@ -1934,46 +2045,46 @@ validate_whole_CreateSession.errors = vErrors;
 return false;
 }
 else {
-errors = _errs19;
+errors = _errs21;
 if(vErrors !== null){
-if(_errs19){
-vErrors.length = _errs19;
+if(_errs21){
+vErrors.length = _errs21;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs18 === errors;
+var valid0 = _errs20 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.source !== undefined){
-const _errs23 = errors;
+const _errs25 = errors;
 if(!(validate_type_SourceReference(data.source, {instancePath:instancePath+"/source",parentData:data,parentDataProperty:"source",rootData}))){
 vErrors = vErrors === null ? validate_type_SourceReference.errors : vErrors.concat(validate_type_SourceReference.errors);
 errors = vErrors.length;
 }
-var valid0 = _errs23 === errors;
+var valid0 = _errs25 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.branchHint !== undefined){
-let data8 = data.branchHint;
-const _errs24 = errors;
-const _errs25 = errors;
-if(errors === _errs25){
-if(typeof data8 === "string"){
-if(data8.length > 200 && func_0044e423799d(data8) > 200){
+let data9 = data.branchHint;
+const _errs26 = errors;
+const _errs27 = errors;
+if(errors === _errs27){
+if(typeof data9 === "string"){
+if(data9.length > 200 && func_0044e423799d(data9) > 200){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/branchHint",schemaPath:"spec://protocol/#/$defs/SessionName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
-if(data8.length < 1){
+if(data9.length < 1){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/branchHint",schemaPath:"spec://protocol/#/$defs/SessionName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -1984,64 +2095,64 @@ validate_whole_CreateSession.errors = [{instancePath:instancePath+"/branchHint",
 return false;
 }
 }
-var valid0 = _errs24 === errors;
+var valid0 = _errs26 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.settings !== undefined){
-let data9 = data.settings;
-const _errs27 = errors;
-if(!(validate_type_SettingValues(data9, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+let data10 = data.settings;
+const _errs29 = errors;
+if(!(validate_type_SettingValues(data10, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
 vErrors = vErrors === null ? validate_type_SettingValues.errors : vErrors.concat(validate_type_SettingValues.errors);
 errors = vErrors.length;
 }
 else {
-if(func_d00d3541ce50(data9) > 32768){
+if(func_d00d3541ce50(data10) > 32768){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
 }
-var valid0 = _errs27 === errors;
+var valid0 = _errs29 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.metadata !== undefined){
-let data10 = data.metadata;
-const _errs28 = errors;
-if(func_d00d3541ce50(data10) > 16384){
+let data11 = data.metadata;
+const _errs30 = errors;
+if(func_d00d3541ce50(data11) > 16384){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
-if(errors === _errs28){
-if(data10 && typeof data10 == "object" && !Array.isArray(data10)){
+if(errors === _errs30){
+if(data11 && typeof data11 == "object" && !Array.isArray(data11)){
 }
 else {
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-var valid0 = _errs28 === errors;
+var valid0 = _errs30 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.instructions !== undefined){
-let data11 = data.instructions;
-const _errs31 = errors;
-const _errs32 = errors;
-if(errors === _errs32){
-if(typeof data11 === "string"){
-if(data11.length > 20000 && func_0044e423799d(data11) > 20000){
+let data12 = data.instructions;
+const _errs33 = errors;
+const _errs34 = errors;
+if(errors === _errs34){
+if(typeof data12 === "string"){
+if(data12.length > 20000 && func_0044e423799d(data12) > 20000){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/instructions",schemaPath:"spec://protocol/#/$defs/SessionInstructions/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 20000 characters"}];
 return false;
 }
 else {
-if(data11.length < 1){
+if(data12.length < 1){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/instructions",schemaPath:"spec://protocol/#/$defs/SessionInstructions/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -2052,24 +2163,24 @@ validate_whole_CreateSession.errors = [{instancePath:instancePath+"/instructions
 return false;
 }
 }
-var valid0 = _errs31 === errors;
+var valid0 = _errs33 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.mcpServers !== undefined){
-let data12 = data.mcpServers;
-const _errs34 = errors;
-if(errors === _errs34){
-if(data12 && typeof data12 == "object" && !Array.isArray(data12)){
-for(const key0 in data12){
-const _errs37 = errors;
-if(!(validate_type_McpServerConfig(data12[key0], {instancePath:instancePath+"/mcpServers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data12,parentDataProperty:key0,rootData}))){
+let data13 = data.mcpServers;
+const _errs36 = errors;
+if(errors === _errs36){
+if(data13 && typeof data13 == "object" && !Array.isArray(data13)){
+for(const key0 in data13){
+const _errs39 = errors;
+if(!(validate_type_McpServerConfig(data13[key0], {instancePath:instancePath+"/mcpServers/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),parentData:data13,parentDataProperty:key0,rootData}))){
 vErrors = vErrors === null ? validate_type_McpServerConfig.errors : vErrors.concat(validate_type_McpServerConfig.errors);
 errors = vErrors.length;
 }
-var valid9 = _errs37 === errors;
+var valid9 = _errs39 === errors;
 if(!valid9){
 break;
 }
@@ -2080,41 +2191,41 @@ validate_whole_CreateSession.errors = [{instancePath:instancePath+"/mcpServers",
 return false;
 }
 }
-var valid0 = _errs34 === errors;
+var valid0 = _errs36 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.mcpServerNames !== undefined){
-let data14 = data.mcpServerNames;
-const _errs38 = errors;
-if(errors === _errs38){
-if(Array.isArray(data14)){
-if(data14.length > 20){
+let data15 = data.mcpServerNames;
+const _errs40 = errors;
+if(errors === _errs40){
+if(Array.isArray(data15)){
+if(data15.length > 20){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/mcpServerNames",schemaPath:"#/properties/mcpServerNames/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
 return false;
 }
 else {
 var valid10 = true;
-const len0 = data14.length;
+const len0 = data15.length;
 for(let i0=0; i0<len0; i0++){
-let data15 = data14[i0];
-const _errs40 = errors;
-const _errs41 = errors;
-if(errors === _errs41){
-if(typeof data15 === "string"){
-if(!pattern_668b8b9d00da.test(data15)){
+let data16 = data15[i0];
+const _errs42 = errors;
+const _errs43 = errors;
+if(errors === _errs43){
+if(typeof data16 === "string"){
+if(!pattern_668b8b9d00da.test(data16)){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
-if(data15.length > 64 && func_0044e423799d(data15) > 64){
+if(data16.length > 64 && func_0044e423799d(data16) > 64){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data15.length < 1){
+if(data16.length < 1){
 validate_whole_CreateSession.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -2126,7 +2237,7 @@ validate_whole_CreateSession.errors = [{instancePath:instancePath+"/mcpServerNam
 return false;
 }
 }
-var valid10 = _errs40 === errors;
+var valid10 = _errs42 === errors;
 if(!valid10){
 break;
 }
@@ -2138,10 +2249,11 @@ validate_whole_CreateSession.errors = [{instancePath:instancePath+"/mcpServerNam
 return false;
 }
 }
-var valid0 = _errs38 === errors;
+var valid0 = _errs40 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -2246,6 +2358,34 @@ var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.idempotencyKey !== undefined){
+let data3 = data.idempotencyKey;
+const _errs9 = errors;
+if(errors === _errs9){
+if(typeof data3 === "string"){
+if(data3.length > 255 && func_0044e423799d(data3) > 255){
+validate_whole_DeleteSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data3.length < 1){
+validate_whole_DeleteSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_DeleteSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -3831,16 +3971,26 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.action !== undefined){
-let data2 = data.action;
+if(data.idempotencyKey !== undefined){
+let data2 = data.idempotencyKey;
 const _errs6 = errors;
-if(typeof data2 !== "string"){
-validate_whole_ManageMembers.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properties/action/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+if(errors === _errs6){
+if(typeof data2 === "string"){
+if(data2.length > 255 && func_0044e423799d(data2) > 255){
+validate_whole_ManageMembers.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
-if(!((((data2 === "list") || (data2 === "add")) || (data2 === "set_role")) || (data2 === "remove"))){
-validate_whole_ManageMembers.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properties/action/enum",keyword:"enum",params:{allowedValues: schema_982b36b40225.properties.action.enum},message:"must be equal to one of the allowed values"}];
+else {
+if(data2.length < 1){
+validate_whole_ManageMembers.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
+}
+}
+}
+else {
+validate_whole_ManageMembers.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
 }
 var valid0 = _errs6 === errors;
 }
@@ -3848,18 +3998,35 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.userId !== undefined){
-let data3 = data.userId;
+if(data.action !== undefined){
+let data3 = data.action;
 const _errs8 = errors;
-const _errs9 = errors;
-if(errors === _errs9){
-if(typeof data3 === "string"){
-if(data3.length > 255 && func_0044e423799d(data3) > 255){
+if(typeof data3 !== "string"){
+validate_whole_ManageMembers.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properties/action/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+if(!((((data3 === "list") || (data3 === "add")) || (data3 === "set_role")) || (data3 === "remove"))){
+validate_whole_ManageMembers.errors = [{instancePath:instancePath+"/action",schemaPath:"#/properties/action/enum",keyword:"enum",params:{allowedValues: schema_5b4dbcd0692d.properties.action.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs8 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.userId !== undefined){
+let data4 = data.userId;
+const _errs10 = errors;
+const _errs11 = errors;
+if(errors === _errs11){
+if(typeof data4 === "string"){
+if(data4.length > 255 && func_0044e423799d(data4) > 255){
 validate_whole_ManageMembers.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data3.length < 1){
+if(data4.length < 1){
 validate_whole_ManageMembers.errors = [{instancePath:instancePath+"/userId",schemaPath:"spec://protocol/#/$defs/UserId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -3870,46 +4037,46 @@ validate_whole_ManageMembers.errors = [{instancePath:instancePath+"/userId",sche
 return false;
 }
 }
-var valid0 = _errs8 === errors;
+var valid0 = _errs10 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.role !== undefined){
-let data4 = data.role;
-const _errs11 = errors;
-if(typeof data4 !== "string"){
+let data5 = data.role;
+const _errs13 = errors;
+if(typeof data5 !== "string"){
 validate_whole_ManageMembers.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/Role/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
-if(!(((((data4 === "owner") || (data4 === "admin")) || (data4 === "billing_admin")) || (data4 === "member")) || (data4 === "viewer"))){
+if(!(((((data5 === "owner") || (data5 === "admin")) || (data5 === "billing_admin")) || (data5 === "member")) || (data5 === "viewer"))){
 validate_whole_ManageMembers.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/Role/enum",keyword:"enum",params:{allowedValues: schema_3d3f439cb5f9.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
-var valid0 = _errs11 === errors;
+var valid0 = _errs13 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.customRole !== undefined){
-let data5 = data.customRole;
-const _errs14 = errors;
-const _errs15 = errors;
-if(errors === _errs15){
-if(typeof data5 === "string"){
-if(!pattern_f350e79ccd63.test(data5)){
+let data6 = data.customRole;
+const _errs16 = errors;
+const _errs17 = errors;
+if(errors === _errs17){
+if(typeof data6 === "string"){
+if(!pattern_f350e79ccd63.test(data6)){
 validate_whole_ManageMembers.errors = [{instancePath:instancePath+"/customRole",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
 return false;
 }
 else {
-if(data5.length > 64 && func_0044e423799d(data5) > 64){
+if(data6.length > 64 && func_0044e423799d(data6) > 64){
 validate_whole_ManageMembers.errors = [{instancePath:instancePath+"/customRole",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data5.length < 1){
+if(data6.length < 1){
 validate_whole_ManageMembers.errors = [{instancePath:instancePath+"/customRole",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -3921,10 +4088,11 @@ validate_whole_ManageMembers.errors = [{instancePath:instancePath+"/customRole",
 return false;
 }
 }
-var valid0 = _errs14 === errors;
+var valid0 = _errs16 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -4225,18 +4393,45 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.name !== undefined){
-let data3 = data.name;
+if(data.idempotencyKey !== undefined){
+let data3 = data.idempotencyKey;
 const _errs9 = errors;
-const _errs10 = errors;
-if(errors === _errs10){
+if(errors === _errs9){
 if(typeof data3 === "string"){
-if(data3.length > 200 && func_0044e423799d(data3) > 200){
-validate_whole_RenameSession.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+if(data3.length > 255 && func_0044e423799d(data3) > 255){
+validate_whole_RenameSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
+validate_whole_RenameSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_RenameSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.name !== undefined){
+let data4 = data.name;
+const _errs11 = errors;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(data4.length > 200 && func_0044e423799d(data4) > 200){
+validate_whole_RenameSession.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+return false;
+}
+else {
+if(data4.length < 1){
 validate_whole_RenameSession.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/SessionName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -4247,10 +4442,11 @@ validate_whole_RenameSession.errors = [{instancePath:instancePath+"/name",schema
 return false;
 }
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs11 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -4524,17 +4720,44 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.path !== undefined){
-let data3 = data.path;
+if(data.idempotencyKey !== undefined){
+let data3 = data.idempotencyKey;
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
-if(data3.length > 4096 && func_0044e423799d(data3) > 4096){
-validate_whole_RestoreFile.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+if(data3.length > 255 && func_0044e423799d(data3) > 255){
+validate_whole_RestoreFile.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
+validate_whole_RestoreFile.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_RestoreFile.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.path !== undefined){
+let data4 = data.path;
+const _errs11 = errors;
+if(errors === _errs11){
+if(typeof data4 === "string"){
+if(data4.length > 4096 && func_0044e423799d(data4) > 4096){
+validate_whole_RestoreFile.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
+return false;
+}
+else {
+if(data4.length < 1){
 validate_whole_RestoreFile.errors = [{instancePath:instancePath+"/path",schemaPath:"#/properties/path/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -4545,32 +4768,33 @@ validate_whole_RestoreFile.errors = [{instancePath:instancePath+"/path",schemaPa
 return false;
 }
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs11 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.iteration !== undefined){
-let data4 = data.iteration;
-const _errs11 = errors;
-const _errs12 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
+let data5 = data.iteration;
+const _errs13 = errors;
+const _errs14 = errors;
+if(!(((typeof data5 == "number") && (!(data5 % 1) && !isNaN(data5))) && (isFinite(data5)))){
 validate_whole_RestoreFile.errors = [{instancePath:instancePath+"/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
 return false;
 }
-if(errors === _errs12){
-if((typeof data4 == "number") && (isFinite(data4))){
-if(data4 < 1 || isNaN(data4)){
+if(errors === _errs14){
+if((typeof data5 == "number") && (isFinite(data5))){
+if(data5 < 1 || isNaN(data5)){
 validate_whole_RestoreFile.errors = [{instancePath:instancePath+"/iteration",schemaPath:"spec://protocol/#/$defs/Iteration/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
 return false;
 }
 }
 }
-var valid0 = _errs11 === errors;
+var valid0 = _errs13 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -4671,22 +4895,24 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.turnId !== undefined){
-let data3 = data.turnId;
+if(data.idempotencyKey !== undefined){
+let data3 = data.idempotencyKey;
 const _errs9 = errors;
-const _errs10 = errors;
+if(errors === _errs9){
 if(typeof data3 === "string"){
-func_223810ecdb56(data3, data, "turnId");
+if(data3.length > 255 && func_0044e423799d(data3) > 255){
+validate_whole_RewindSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
 }
-if(errors === _errs10){
-if(typeof data3 === "string"){
-if(!pattern_64183f370c71.test(data3)){
-validate_whole_RewindSession.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+else {
+if(data3.length < 1){
+validate_whole_RewindSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
 }
+}
 else {
-validate_whole_RewindSession.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate_whole_RewindSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
@@ -4696,12 +4922,38 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.turnId !== undefined){
+let data4 = data.turnId;
+const _errs11 = errors;
 const _errs12 = errors;
+if(typeof data4 === "string"){
+func_223810ecdb56(data4, data, "turnId");
+}
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(!pattern_64183f370c71.test(data4)){
+validate_whole_RewindSession.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+else {
+validate_whole_RewindSession.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs11 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const _errs14 = errors;
 if(typeof data.confirm !== "boolean"){
 validate_whole_RewindSession.errors = [{instancePath:instancePath+"/confirm",schemaPath:"#/properties/confirm/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
-var valid0 = _errs12 === errors;
+var valid0 = _errs14 === errors;
+}
 }
 }
 }
@@ -5038,17 +5290,44 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.modeId !== undefined){
-let data3 = data.modeId;
+if(data.idempotencyKey !== undefined){
+let data3 = data.idempotencyKey;
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
-if(data3.length > 256 && func_0044e423799d(data3) > 256){
-validate_whole_SetMode.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+if(data3.length > 255 && func_0044e423799d(data3) > 255){
+validate_whole_SetMode.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
+validate_whole_SetMode.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_SetMode.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.modeId !== undefined){
+let data4 = data.modeId;
+const _errs11 = errors;
+if(errors === _errs11){
+if(typeof data4 === "string"){
+if(data4.length > 256 && func_0044e423799d(data4) > 256){
+validate_whole_SetMode.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+return false;
+}
+else {
+if(data4.length < 1){
 validate_whole_SetMode.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -5059,10 +5338,11 @@ validate_whole_SetMode.errors = [{instancePath:instancePath+"/modeId",schemaPath
 return false;
 }
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs11 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -5159,17 +5439,44 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.optionId !== undefined){
-let data3 = data.optionId;
+if(data.idempotencyKey !== undefined){
+let data3 = data.idempotencyKey;
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
-if(data3.length > 256 && func_0044e423799d(data3) > 256){
-validate_whole_SetOption.errors = [{instancePath:instancePath+"/optionId",schemaPath:"#/properties/optionId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+if(data3.length > 255 && func_0044e423799d(data3) > 255){
+validate_whole_SetOption.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
+validate_whole_SetOption.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_SetOption.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.optionId !== undefined){
+let data4 = data.optionId;
+const _errs11 = errors;
+if(errors === _errs11){
+if(typeof data4 === "string"){
+if(data4.length > 256 && func_0044e423799d(data4) > 256){
+validate_whole_SetOption.errors = [{instancePath:instancePath+"/optionId",schemaPath:"#/properties/optionId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
+return false;
+}
+else {
+if(data4.length < 1){
 validate_whole_SetOption.errors = [{instancePath:instancePath+"/optionId",schemaPath:"#/properties/optionId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -5180,22 +5487,22 @@ validate_whole_SetOption.errors = [{instancePath:instancePath+"/optionId",schema
 return false;
 }
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs11 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.value !== undefined){
-let data4 = data.value;
-const _errs11 = errors;
-const _errs12 = errors;
-let valid3 = false;
+let data5 = data.value;
 const _errs13 = errors;
 const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data4 === "string"){
-if(data4.length > 4096 && func_0044e423799d(data4) > 4096){
+let valid3 = false;
+const _errs15 = errors;
+const _errs16 = errors;
+if(errors === _errs16){
+if(typeof data5 === "string"){
+if(data5.length > 4096 && func_0044e423799d(data5) > 4096){
 const err0 = {instancePath:instancePath+"/value",schemaPath:"spec://protocol/#/$defs/OptionValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"};
 if(vErrors === null){
 vErrors = [err0];
@@ -5217,11 +5524,11 @@ vErrors.push(err1);
 errors++;
 }
 }
-var _valid0 = _errs13 === errors;
+var _valid0 = _errs15 === errors;
 valid3 = valid3 || _valid0;
 if(!valid3){
-const _errs16 = errors;
-if(typeof data4 !== "boolean"){
+const _errs18 = errors;
+if(typeof data5 !== "boolean"){
 const err2 = {instancePath:instancePath+"/value",schemaPath:"#/properties/value/anyOf/1/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err2];
@@ -5231,7 +5538,7 @@ vErrors.push(err2);
 }
 errors++;
 }
-var _valid0 = _errs16 === errors;
+var _valid0 = _errs18 === errors;
 valid3 = valid3 || _valid0;
 }
 if(!valid3){
@@ -5247,20 +5554,21 @@ validate_whole_SetOption.errors = vErrors;
 return false;
 }
 else {
-errors = _errs12;
+errors = _errs14;
 if(vErrors !== null){
-if(_errs12){
-vErrors.length = _errs12;
+if(_errs14){
+vErrors.length = _errs14;
 }
 else {
 vErrors = null;
 }
 }
 }
-var valid0 = _errs11 === errors;
+var valid0 = _errs13 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -5358,18 +5666,45 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.summary !== undefined){
-let data3 = data.summary;
+if(data.idempotencyKey !== undefined){
+let data3 = data.idempotencyKey;
 const _errs9 = errors;
-const _errs10 = errors;
-if(errors === _errs10){
+if(errors === _errs9){
 if(typeof data3 === "string"){
-if(data3.length > 20000 && func_0044e423799d(data3) > 20000){
-validate_whole_StartConversation.errors = [{instancePath:instancePath+"/summary",schemaPath:"spec://protocol/#/$defs/ConversationSummary/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 20000 characters"}];
+if(data3.length > 255 && func_0044e423799d(data3) > 255){
+validate_whole_StartConversation.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
+validate_whole_StartConversation.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_StartConversation.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.summary !== undefined){
+let data4 = data.summary;
+const _errs11 = errors;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(data4.length > 20000 && func_0044e423799d(data4) > 20000){
+validate_whole_StartConversation.errors = [{instancePath:instancePath+"/summary",schemaPath:"spec://protocol/#/$defs/ConversationSummary/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 20000 characters"}];
+return false;
+}
+else {
+if(data4.length < 1){
 validate_whole_StartConversation.errors = [{instancePath:instancePath+"/summary",schemaPath:"spec://protocol/#/$defs/ConversationSummary/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -5380,29 +5715,29 @@ validate_whole_StartConversation.errors = [{instancePath:instancePath+"/summary"
 return false;
 }
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs11 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.agentType !== undefined){
-let data4 = data.agentType;
-const _errs12 = errors;
-const _errs13 = errors;
-if(errors === _errs13){
-if(typeof data4 === "string"){
-if(!pattern_55c966bf99d2.test(data4)){
+let data5 = data.agentType;
+const _errs14 = errors;
+const _errs15 = errors;
+if(errors === _errs15){
+if(typeof data5 === "string"){
+if(!pattern_55c966bf99d2.test(data5)){
 validate_whole_StartConversation.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
 return false;
 }
 else {
-if(data4.length > 64 && func_0044e423799d(data4) > 64){
+if(data5.length > 64 && func_0044e423799d(data5) > 64){
 validate_whole_StartConversation.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data4.length < 1){
+if(data5.length < 1){
 validate_whole_StartConversation.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -5414,29 +5749,30 @@ validate_whole_StartConversation.errors = [{instancePath:instancePath+"/agentTyp
 return false;
 }
 }
-var valid0 = _errs12 === errors;
+var valid0 = _errs14 === errors;
 }
 else {
 var valid0 = true;
 }
 if(valid0){
 if(data.settings !== undefined){
-let data5 = data.settings;
-const _errs15 = errors;
-if(!(validate_type_SettingValues(data5, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
+let data6 = data.settings;
+const _errs17 = errors;
+if(!(validate_type_SettingValues(data6, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
 vErrors = vErrors === null ? validate_type_SettingValues.errors : vErrors.concat(validate_type_SettingValues.errors);
 errors = vErrors.length;
 }
 else {
-if(func_d00d3541ce50(data5) > 32768){
+if(func_d00d3541ce50(data6) > 32768){
 validate_whole_StartConversation.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
 }
-var valid0 = _errs15 === errors;
+var valid0 = _errs17 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -5535,18 +5871,45 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.content !== undefined){
-let data3 = data.content;
+if(data.idempotencyKey !== undefined){
+let data3 = data.idempotencyKey;
 const _errs9 = errors;
-const _errs10 = errors;
-if(errors === _errs10){
+if(errors === _errs9){
 if(typeof data3 === "string"){
-if(data3.length > 100000 && func_0044e423799d(data3) > 100000){
-validate_whole_Steer.errors = [{instancePath:instancePath+"/content",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+if(data3.length > 255 && func_0044e423799d(data3) > 255){
+validate_whole_Steer.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
 if(data3.length < 1){
+validate_whole_Steer.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_Steer.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.content !== undefined){
+let data4 = data.content;
+const _errs11 = errors;
+const _errs12 = errors;
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(data4.length > 100000 && func_0044e423799d(data4) > 100000){
+validate_whole_Steer.errors = [{instancePath:instancePath+"/content",schemaPath:"spec://protocol/#/$defs/Prompt/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
+return false;
+}
+else {
+if(data4.length < 1){
 validate_whole_Steer.errors = [{instancePath:instancePath+"/content",schemaPath:"spec://protocol/#/$defs/Prompt/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
 return false;
 }
@@ -5557,10 +5920,11 @@ validate_whole_Steer.errors = [{instancePath:instancePath+"/content",schemaPath:
 return false;
 }
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs11 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }
@@ -5655,6 +6019,34 @@ var valid0 = _errs6 === errors;
 }
 else {
 var valid0 = true;
+}
+if(valid0){
+if(data.idempotencyKey !== undefined){
+let data3 = data.idempotencyKey;
+const _errs9 = errors;
+if(errors === _errs9){
+if(typeof data3 === "string"){
+if(data3.length > 255 && func_0044e423799d(data3) > 255){
+validate_whole_StopTurn.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data3.length < 1){
+validate_whole_StopTurn.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_StopTurn.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
 }
 }
 }
@@ -6071,6 +6463,34 @@ var valid0 = _errs6 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.idempotencyKey !== undefined){
+let data3 = data.idempotencyKey;
+const _errs9 = errors;
+if(errors === _errs9){
+if(typeof data3 === "string"){
+if(data3.length > 255 && func_0044e423799d(data3) > 255){
+validate_whole_UnarchiveSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data3.length < 1){
+validate_whole_UnarchiveSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_UnarchiveSession.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -6325,16 +6745,43 @@ else {
 var valid0 = true;
 }
 if(valid0){
-if(data.turnId !== undefined){
-let data3 = data.turnId;
+if(data.idempotencyKey !== undefined){
+let data3 = data.idempotencyKey;
 const _errs9 = errors;
-const _errs10 = errors;
+if(errors === _errs9){
 if(typeof data3 === "string"){
-func_223810ecdb56(data3, data, "turnId");
+if(data3.length > 255 && func_0044e423799d(data3) > 255){
+validate_whole_WithdrawTurn.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
 }
-if(errors === _errs10){
-if(typeof data3 === "string"){
-if(!pattern_64183f370c71.test(data3)){
+else {
+if(data3.length < 1){
+validate_whole_WithdrawTurn.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+else {
+validate_whole_WithdrawTurn.errors = [{instancePath:instancePath+"/idempotencyKey",schemaPath:"#/properties/idempotencyKey/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+var valid0 = _errs9 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.turnId !== undefined){
+let data4 = data.turnId;
+const _errs11 = errors;
+const _errs12 = errors;
+if(typeof data4 === "string"){
+func_223810ecdb56(data4, data, "turnId");
+}
+if(errors === _errs12){
+if(typeof data4 === "string"){
+if(!pattern_64183f370c71.test(data4)){
 validate_whole_WithdrawTurn.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
 return false;
 }
@@ -6344,10 +6791,11 @@ validate_whole_WithdrawTurn.errors = [{instancePath:instancePath+"/turnId",schem
 return false;
 }
 }
-var valid0 = _errs9 === errors;
+var valid0 = _errs11 === errors;
 }
 else {
 var valid0 = true;
+}
 }
 }
 }

@@ -67,13 +67,13 @@ test("every list is a page of 1 to 200 items, 50 by default", () => {
   }
 });
 
-test("a change takes If-Match exactly if its resource is read with an ETag, and only a POST or a slow request takes an Idempotency-Key", () => {
+test("a change takes If-Match exactly if its resource is read with an ETag, and no read takes an Idempotency-Key", () => {
   const tagged = GATEWAY.operations.filter(({ method, responses }) => method === "GET" && responses[0]?.headers.includes("etag"));
   for (const { method, path, parameters } of GATEWAY.operations) {
     const takes = (name: string) => parameters.some(({ wireName }) => wireName === name);
     const isVersioned = ["PUT", "PATCH", "DELETE"].includes(method) && tagged.some((read) => read.path === path);
     expect(takes("if-match"), `${method} ${path}`).toBe(isVersioned);
-    if (method !== "POST" && !takes("prefer")) expect(takes("idempotency-key"), `${method} ${path}`).toBe(false);
+    if (method === "GET") expect(takes("idempotency-key"), `${method} ${path}`).toBe(false);
   }
 });
 

@@ -24,6 +24,7 @@ import { emitLogSerializers } from "./emit/log-serializers.ts";
 import { emitMcpTools } from "./emit/mcp-tools.ts";
 import { bodySchemas, emitOperationHandlers, emitPaths, parameterSchemas } from "./emit/operations.ts";
 import { emitRoutes } from "./emit/routes.ts";
+import { emitKeyedMessages } from "./emit/sdk.ts";
 import { banner, copiedFile, underBanner } from "./emit/source-file.ts";
 import { filesBelow, ROOT } from "./files.ts";
 import { validatorCode } from "./validators.ts";
@@ -73,6 +74,7 @@ export async function emitGateway(
   put("serializers.ts", emitLogSerializers(protocol));
   add("handlers.ts", MESSAGES, emitHandlers(protocol, WORDING));
   add("messages.ts", MESSAGES, emitDispatch(protocol));
+  add("keyed-messages.ts", MESSAGES, `${emitKeyedMessages(protocol)}\n`);
   put("entry-types.ts", emitEntryTypes(protocol, withoutContent));
   put("operations.ts", emitOperationHandlers(protocol));
   put("paths.ts", emitPaths(protocol));

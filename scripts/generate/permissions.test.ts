@@ -6,14 +6,14 @@ import { ROUTES, type RouteRow } from "../../generated/gateway/routes.ts";
 import { CONCORDANCE } from "../../spec/test/concordance-model.ts";
 import { GATEWAY } from "../../spec/test/gateway-model.ts";
 
-/** Returns the callers of an endpoint. A stored answer must hold no secret, so a `POST` that stores none is marked. */
+/** Returns the callers of an endpoint. A stored answer must hold no secret, so a change that stores none is marked. */
 function accessTo({ authenticated, forOperators, permission, furtherPermissions, stepUp, method, idempotent }: RouteRow): string {
   const callers = !authenticated
     ? "no token"
     : forOperators
       ? "operators"
       : [permission ?? "any token", ...furtherPermissions].join(" and ");
-  return `${callers}${stepUp ? ", recent sign-in" : ""}${method === "POST" && !idempotent ? ", answer not stored" : ""}`;
+  return `${callers}${stepUp ? ", recent sign-in" : ""}${method !== "GET" && !idempotent ? ", answer not stored" : ""}`;
 }
 
 function section(title: string, rows: (readonly [name: string, access: unknown])[]): string {

@@ -27,6 +27,7 @@ import { SocketIoEndpoint } from "../transports/socket-io/socket-io-endpoint.ts"
 import { Admission } from "../transports/websocket/admission.ts";
 import { ConnectionService } from "../transports/websocket/connection-service.ts";
 import { Heartbeat } from "../transports/websocket/heartbeat.ts";
+import { handleOnce } from "../transports/websocket/message-keys.ts";
 import { UpgradeGuard } from "../transports/websocket/upgrade-guard.ts";
 import { GatewayWebSocketServer } from "../transports/websocket/websocket-server.ts";
 import type { Core } from "./core.ts";
@@ -92,7 +93,9 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   const acpSockets = new AcpWebSocketBinding({ gateway: () => acp.get(), guard, heartbeat });
   const connection = new ConnectionService({ authenticator, admission, broadcaster, events: storage.sessionEvents, devMode, now });
   const handlers = { ...modules.messages, connection };
-  const messages = { handlers, sessions: directory, tracing, logger, metrics, denials, noteDeviceWork };
+  const idempotency = new Idempotency(storage, core.gateways, now, logger);
+  const once = handleOnce.bind(null, idempotency);
+  const messages = { handlers, sessions: directory, tracing, logger, metrics, denials, noteDeviceWork, handleOnce: once };
   const defaults = devMode ? null : DEFAULT_LIMITS;
   const limits = new RequestLimits(config, new TenantLimits(configStore, now), now, core.gateways, defaults);
   const mcp = new McpOperations({ version: core.version, pipeline: () => relay?.requests ?? pipeline, limits, metrics });
@@ -105,7 +108,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     sessions: directory,
     lifecycle,
     gate: core.gate,
-    idempotency: new Idempotency(storage, core.gateways, now, logger),
+    idempotency,
     slowRequests,
     denials,
     noteDeviceWork,

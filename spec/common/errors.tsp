@@ -227,7 +227,8 @@ enum ErrorCode {
 
   /**
    * The gateway that owns the session or room failed while it handled the request, which may have taken effect. Read the resource
-   * before sending the request again. A request with an `Idempotency-Key` is repeated instead.
+   * before sending the request again. A request with an `Idempotency-Key` is repeated instead. A message fails with it if the
+   * first one with its `idempotencyKey` has no reply.
    */
   @httpStatus(502) @rpcCode(-32062) OUTCOME_UNKNOWN,
 

@@ -16,6 +16,18 @@ model SessionMessage<Type extends string> {
   sessionId: SessionId;
 }
 
+/** Field that makes a message safe to repeat. */
+model IdempotentMessage {
+  /**
+   * Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+   * and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+   * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+   */
+  @minLength(1)
+  @maxLength(255)
+  idempotencyKey?: string;
+}
+
 /**
  * Authenticates the connection. In dev mode any token but a room token yields the same identity. To keep the connection
  * open beyond the expiry of its token, send the message again with a new token of the same user.
@@ -77,6 +89,7 @@ model ListSessions {
 @permission(Permission.sessionCreate)
 model CreateSession {
   ...ClientMessage<"create_session">;
+  ...IdempotentMessage;
 
   /**
    * Type of agent to run, as listed in the agent catalogue. Fails with `AGENT_NOT_FOUND` if unknown. Required unless the
@@ -129,6 +142,7 @@ model CreateSession {
 @sessionScoped
 model RenameSession {
   ...SessionMessage<"rename_session">;
+  ...IdempotentMessage;
 
   /** New display name of the session. */
   name: SessionName;
@@ -147,6 +161,7 @@ model RenameSession {
 @sessionScoped
 model ArchiveSession {
   ...SessionMessage<"archive_session">;
+  ...IdempotentMessage;
 }
 
 /** Unarchives a session. Has no effect if the session is not archived. */
@@ -159,6 +174,7 @@ model ArchiveSession {
 @sessionScoped
 model UnarchiveSession {
   ...SessionMessage<"unarchive_session">;
+  ...IdempotentMessage;
 }
 
 /**
@@ -175,6 +191,7 @@ model UnarchiveSession {
 @sessionScoped
 model DeleteSession {
   ...SessionMessage<"delete_session">;
+  ...IdempotentMessage;
 }
 
 /**
@@ -283,6 +300,7 @@ model RunTurn {
 @sessionScoped
 model StopTurn {
   ...SessionMessage<"stop_turn">;
+  ...IdempotentMessage;
 }
 
 /**
@@ -310,6 +328,7 @@ model StopTurn {
 @sessionScoped
 model Steer {
   ...SessionMessage<"steer">;
+  ...IdempotentMessage;
 
   /** Guidance for the agent. */
   content: Prompt;
@@ -330,6 +349,7 @@ model Steer {
 @sessionScoped
 model AnswerQuestion {
   ...SessionMessage<"answer_question">;
+  ...IdempotentMessage;
 
   /** Question or permission request to answer. */
   requestId: RequestId;
@@ -487,6 +507,7 @@ model GetFileAtIteration {
 @sessionScoped
 model RestoreFile {
   ...SessionMessage<"restore_file">;
+  ...IdempotentMessage;
 
   /** Path of the file, relative to the workspace. */
   @minLength(1)
@@ -510,6 +531,7 @@ model RestoreFile {
 @sessionScoped
 model RewindSession {
   ...SessionMessage<"rewind_session">;
+  ...IdempotentMessage;
 
   /** First turn to rewind. */
   turnId: TurnId;
@@ -534,6 +556,7 @@ model RewindSession {
 @sessionScoped
 model StartConversation {
   ...SessionMessage<"start_conversation">;
+  ...IdempotentMessage;
   ...NewConversation;
 }
 
@@ -554,6 +577,7 @@ model StartConversation {
 @permissionWhen("action", "remove", Permission.memberDelete)
 model ManageMembers {
   ...ClientMessage<"manage_members">;
+  ...IdempotentMessage;
 
   /** Operation to perform. `list` changes nothing. */
   action: "list" | "add" | "set_role" | "remove";

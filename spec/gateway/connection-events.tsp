@@ -34,6 +34,9 @@ model Welcome {
   /** True if the client must send `authenticate` first; false if the upgrade request has already authenticated it. */
   requiresAuth: boolean;
 
+  /** True if the server supports the `idempotencyKey` of messages. Other servers ignore it, and would handle a repeated message twice. */
+  idempotencyKeys?: boolean;
+
   server: ServerInfo;
 }
 

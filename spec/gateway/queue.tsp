@@ -85,6 +85,7 @@ model QueueUpdated {
 @sessionScoped
 model ChangeQueuedTurn {
   ...SessionMessage<"change_queued_turn">;
+  ...IdempotentMessage;
 
   /** The queued turn. */
   turnId: TurnId;
@@ -114,6 +115,7 @@ model ChangeQueuedTurn {
 @sessionScoped
 model WithdrawTurn {
   ...SessionMessage<"withdraw_turn">;
+  ...IdempotentMessage;
 
   /** The queued turn. */
   turnId: TurnId;

@@ -77,6 +77,7 @@ model AgentSettings {
 @sessionScoped
 model SetMode {
   ...SessionMessage<"set_mode">;
+  ...IdempotentMessage;
 
   /** The new mode, one of those in `settings.updated`. */
   @minLength(1)
@@ -97,6 +98,7 @@ model SetMode {
 @sessionScoped
 model SetOption {
   ...SessionMessage<"set_option">;
+  ...IdempotentMessage;
 
   /** The option, one of those in `settings.updated`. */
   @minLength(1)

@@ -38,7 +38,7 @@ enum RestRules {
   `REST-PAGE-1`,
 
   /**
-   * A POST that repeats an `Idempotency-Key` with the same body is answered with the stored answer and
+   * A request that repeats an `Idempotency-Key` with the same body is answered with the stored answer and
    * `Idempotency-Replayed: true`, and takes effect once.
    */
   `REST-IDEMPOTENCY-1`,

@@ -164,7 +164,7 @@ interface AgentPrograms {
   @route("/{programId}/install")
   @forOperators
   @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
-  install(...AgentProgramPath, @body body: AgentProgramVersion): {
+  install(...AgentProgramPath, ...IdempotentRequest, @body body: AgentProgramVersion): {
     @statusCode _: 202;
     @body body: ProgramInstallation;
   } | Problem;

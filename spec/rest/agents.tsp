@@ -138,7 +138,7 @@ interface Agents {
     ErrorCode.STEP_UP_REQUIRED, ErrorCode.AGENT_NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
     ErrorCode.CONFIG_UNAVAILABLE
   )
-  delete(@path agentType: AgentType, ...VersionedRequest): Deleted | Problem;
+  delete(@path agentType: AgentType, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 }
 
 /** Agents that tenants add. */

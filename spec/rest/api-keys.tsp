@@ -164,9 +164,9 @@ interface ApiKeys {
   @stepUp
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT,
-    ErrorCode.PRECONDITION_FAILED
+    ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT
   )
-  update(@path apiKeyId: ApiKeyId, ...VersionedRequest, @body body: ApiKeyPatch): Versioned<ApiKey> | Problem;
+  update(@path apiKeyId: ApiKeyId, ...VersionedRequest, ...IdempotentRequest, @body body: ApiKeyPatch): Versioned<ApiKey> | Problem;
 
   /** Deletes an API key, which stops working at once. Deleting a key of another user requires `member:write`. */
   @summary("Deletes an API key")
@@ -174,8 +174,8 @@ interface ApiKeys {
   @route("/{apiKeyId}")
   @permission(Permission.configWrite)
   @stepUp
-  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
-  delete(@path apiKeyId: ApiKeyId, ...VersionedRequest): Deleted | Problem;
+  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT)
+  delete(@path apiKeyId: ApiKeyId, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 
   /**
    * Replaces the secret of an API key of the caller. The previous secret stays valid for `overlapMinutes`, so that programs can change

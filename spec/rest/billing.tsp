@@ -374,7 +374,7 @@ interface Billing {
   @permission(Permission.billingWrite)
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
-    ErrorCode.MEMBER_NOT_FOUND
+    ErrorCode.MEMBER_NOT_FOUND, ErrorCode.CONFLICT
   )
-  writeBudget(...VersionedRequest, @body body: Budget): Versioned<TenantBudget> | Problem;
+  writeBudget(...VersionedRequest, ...IdempotentRequest, @body body: Budget): Versioned<TenantBudget> | Problem;
 }

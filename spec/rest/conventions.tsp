@@ -61,7 +61,7 @@ model Page<T> {
   ...PageInfo;
 }
 
-/** Header that makes a POST request safe to retry. */
+/** Header that makes a change safe to retry. */
 model IdempotentRequest {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response

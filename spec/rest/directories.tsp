@@ -138,7 +138,12 @@ interface Directories {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT,
     ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED
   )
-  write(@path name: SignInProviderName, ...VersionedRequest, @body body: DirectoryRules): Versioned<ProviderDirectory> | Problem;
+  write(
+    @path name: SignInProviderName,
+    ...VersionedRequest,
+    ...IdempotentRequest,
+    @body body: DirectoryRules,
+  ): Versioned<ProviderDirectory> | Problem;
 
   /**
    * Creates the token by which a directory manages members with SCIM 2.0. An earlier token stops working. Only owners can do this.
@@ -174,8 +179,8 @@ interface Directories {
   @route("/scim-token")
   @permission(Permission.tenantAdmin)
   @stepUp
-  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND)
-  deleteToken(@path name: SignInProviderName): Deleted | Problem;
+  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  deleteToken(@path name: SignInProviderName, ...IdempotentRequest): Deleted | Problem;
 }
 
 /** Directories of companies. */

@@ -238,9 +238,10 @@ interface Files {
   @delete
   @route("/{fileId}")
   @permission(Permission.fileWrite)
-  @raises(ErrorCode.FILE_NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
+  @raises(ErrorCode.FILE_NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT)
   delete(
     @path fileId: FileId,
+    ...IdempotentRequest,
     ...VersionedRequest,
 
     /** Remove the file at once and free its quota, also if it is deleted already. It cannot be restored. */

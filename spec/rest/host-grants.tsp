@@ -110,7 +110,7 @@ interface SessionHostGrants {
   @permission(Permission.sessionWrite, Permission.hostGrant)
   @sessionScoped
   @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.INVALID_STATE, ErrorCode.CONFLICT)
-  create(@path sessionId: SessionId, @body body: NewHostGrant): {
+  create(@path sessionId: SessionId, ...IdempotentRequest, @body body: NewHostGrant): {
     @statusCode _: 201;
 
     @body body: HostGrant;
@@ -122,12 +122,13 @@ interface SessionHostGrants {
   @route("/{grantId}")
   @permission(Permission.sessionWrite)
   @sessionScoped
-  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND)
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
   delete(
     @path sessionId: SessionId,
 
     /** ID of the grant. */
     @path grantId: Uuid,
+    ...IdempotentRequest,
   ): Deleted | Problem;
 }
 
@@ -146,10 +147,11 @@ interface HostGrants {
   @delete
   @route("/{grantId}")
   @permission(Permission.integrationManage)
-  @raises(ErrorCode.NOT_FOUND)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
   delete(
     /** ID of the grant. */
     @path grantId: Uuid,
+    ...IdempotentRequest,
   ): Deleted | Problem;
 }
 

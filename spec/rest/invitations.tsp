@@ -121,8 +121,8 @@ interface Invitations {
   @delete
   @route("/{invitationId}")
   @permission(Permission.memberWrite)
-  @raises(ErrorCode.NOT_FOUND)
-  delete(@path invitationId: InvitationId): Deleted | Problem;
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  delete(@path invitationId: InvitationId, ...IdempotentRequest): Deleted | Problem;
 
   /**
    * Makes the caller a member of the tenant in their token. An invitation works once. Members keep their role. Fails with `NOT_FOUND` if

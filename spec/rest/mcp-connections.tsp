@@ -124,8 +124,8 @@ interface McpConnections {
   @route("/{name}")
   @permission(Permission.sessionRead)
   @stepUp
-  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND)
-  delete(@path name: McpServerName): Deleted | Problem;
+  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  delete(@path name: McpServerName, ...IdempotentRequest): Deleted | Problem;
 }
 
 /** Connections to MCP servers. */

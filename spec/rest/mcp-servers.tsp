@@ -170,8 +170,8 @@ interface SessionMcpServers {
   @route("/{name}")
   @permission(Permission.sessionWrite)
   @sessionScoped
-  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND)
-  delete(@path sessionId: SessionId, @path name: McpServerName): Deleted | Problem;
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  delete(@path sessionId: SessionId, @path name: McpServerName, ...IdempotentRequest): Deleted | Problem;
 }
 
 @route("/api/v1/agents/{agentType}/mcp-servers")
@@ -199,8 +199,8 @@ interface AgentMcpServers {
   @delete
   @route("/{name}")
   @permission(Permission.configManage)
-  @raises(ErrorCode.NOT_FOUND)
-  delete(@path agentType: AgentType, @path name: McpServerName): Deleted | Problem;
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  delete(@path agentType: AgentType, @path name: McpServerName, ...IdempotentRequest): Deleted | Problem;
 }
 
 @route("/api/v1/mcp-servers")
@@ -238,8 +238,8 @@ interface McpServers {
   @delete
   @route("/{name}")
   @permission(Permission.credentialManage)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
-  delete(@path name: McpServerName, ...VersionedRequest): Deleted | Problem;
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT)
+  delete(@path name: McpServerName, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 }
 
 /** MCP servers of sessions, agents and tenants. */

@@ -101,9 +101,10 @@ interface Me {
   @route("/preferences")
   @permission(Permission.configWrite)
   @raises(
-    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE,
+    ErrorCode.CONFLICT
   )
-  updatePreferences(...VersionedRequest, @body body: PreferencesPatch): Versioned<Preferences> | Problem;
+  updatePreferences(...VersionedRequest, ...IdempotentRequest, @body body: PreferencesPatch): Versioned<Preferences> | Problem;
 
   /** Lists the caller's devices, sorted by ID. */
   @get
@@ -132,6 +133,6 @@ interface Me {
   @delete
   @route("/devices/{deviceId}")
   @permission(Permission.configWrite)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE)
-  deleteDevice(@path deviceId: DeviceId, ...VersionedRequest): Deleted | Problem;
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT)
+  deleteDevice(@path deviceId: DeviceId, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 }

@@ -135,7 +135,7 @@ interface Members {
   @post
   @permission(Permission.memberWrite)
   @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.CONFLICT)
-  create(@body body: NewMember): {
+  create(...IdempotentRequest, @body body: NewMember): {
     @statusCode _: 201;
 
     @body body: Member;
@@ -155,7 +155,7 @@ interface Members {
   @route("/{userId}")
   @permission(Permission.memberWrite)
   @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.MEMBER_NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.LAST_OWNER)
-  update(@path userId: UserId, @body body: MemberPatch): {
+  update(@path userId: UserId, ...IdempotentRequest, @body body: MemberPatch): {
     @body body: Member;
   } | Problem;
 
@@ -203,6 +203,7 @@ interface Members {
      * else the owner who joined first.
      */
     @query successor?: UserId,
+    ...IdempotentRequest,
   ): Deleted | Problem;
 
   /**
@@ -219,7 +220,7 @@ interface Members {
   @permission(Permission.memberDelete)
   @stepUp
   @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.MEMBER_NOT_FOUND, ErrorCode.CONFLICT)
-  erase(@path userId: UserId): Deleted | Problem;
+  erase(@path userId: UserId, ...IdempotentRequest): Deleted | Problem;
 }
 
 /** Members as a resource. */

@@ -76,8 +76,8 @@ interface PairedDevices {
   @delete
   @route("/{pairedDeviceId}")
   @forOperators
-  @raises(ErrorCode.NOT_FOUND)
-  delete(@path pairedDeviceId: PairedDeviceId): Deleted | Problem;
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  delete(@path pairedDeviceId: PairedDeviceId, ...IdempotentRequest): Deleted | Problem;
 }
 
 /** Pairing of devices. */

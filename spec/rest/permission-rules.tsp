@@ -83,10 +83,11 @@ interface PermissionRules {
   @delete
   @route("/{ruleId}")
   @permission(Permission.sessionRead)
-  @raises(ErrorCode.NOT_FOUND)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
   delete(
     /** ID of the rule. */
     @path ruleId: Uuid,
+    ...IdempotentRequest,
   ): Deleted | Problem;
 }
 

@@ -91,8 +91,8 @@ interface PersonalCredentials {
   @route("/{name}")
   @permission(Permission.sessionRead)
   @stepUp
-  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
-  delete(@path name: CredentialName, ...VersionedRequest): Deleted | Problem;
+  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT)
+  delete(@path name: CredentialName, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 }
 
 /** Sign-ins of agent programs for the caller's personal sessions. Nobody else can see or answer them. */
@@ -152,8 +152,8 @@ interface PersonalSignedInAgents {
   @route("/{agentType}")
   @permission(Permission.sessionRead)
   @stepUp
-  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND)
-  delete(@path agentType: AgentType): Deleted | Problem;
+  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  delete(@path agentType: AgentType, ...IdempotentRequest): Deleted | Problem;
 }
 
 /** The sign-in is now a personal one of the caller. */
@@ -177,8 +177,8 @@ interface SignedInAgents {
   @delete
   @route("/{agentType}")
   @forOperators
-  @raises(ErrorCode.NOT_FOUND)
-  delete(@path agentType: AgentType): Deleted | Problem;
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  delete(@path agentType: AgentType, ...IdempotentRequest): Deleted | Problem;
 
   /**
    * Makes an unused sign-in the caller's personal one in their tenant. Fails with `FORBIDDEN` if the operators' journal shows that somebody
@@ -189,7 +189,7 @@ interface SignedInAgents {
   @route("/{agentType}/claim")
   @forOperators
   @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
-  claim(@path agentType: AgentType): SignInClaimed | Problem;
+  claim(@path agentType: AgentType, ...IdempotentRequest): SignInClaimed | Problem;
 }
 
 /** Keys and sign-ins of members. */

@@ -40,7 +40,8 @@ interface PreparedSession {
   @summary("Discards the prepared session")
   @delete
   @permission(Permission.sessionCreate)
-  discard(): Deleted | Problem;
+  @raises(ErrorCode.CONFLICT)
+  discard(...IdempotentRequest): Deleted | Problem;
 }
 
 /** Rules for prepared sessions. */

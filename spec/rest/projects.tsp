@@ -131,7 +131,7 @@ interface Projects {
     ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.INTEGRATION_REFUSED,
     ErrorCode.INTEGRATION_UNAVAILABLE
   )
-  update(@path projectId: ProjectId, ...VersionedRequest, @body body: ProjectPatch): Versioned<Project> | Problem;
+  update(@path projectId: ProjectId, ...VersionedRequest, ...IdempotentRequest, @body body: ProjectPatch): Versioned<Project> | Problem;
 
   /**
    * Deletes a project and its configuration. Its sessions are kept, including their `projectId`. While automations or integrations use it,
@@ -141,5 +141,5 @@ interface Projects {
   @route("/{projectId}")
   @permission(Permission.projectManage)
   @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE)
-  delete(@path projectId: ProjectId, ...VersionedRequest): Deleted | Problem;
+  delete(@path projectId: ProjectId, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 }

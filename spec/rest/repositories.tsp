@@ -342,7 +342,12 @@ interface Repositories {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
     ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.AGENT_NOT_FOUND
   )
-  update(@path repositoryId: RepositoryId, ...VersionedRequest, @body body: RepositoryPatch): Versioned<Repository> | Problem;
+  update(
+    @path repositoryId: RepositoryId,
+    ...VersionedRequest,
+    ...IdempotentRequest,
+    @body body: RepositoryPatch,
+  ): Versioned<Repository> | Problem;
 
   /**
    * Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
@@ -354,7 +359,7 @@ interface Repositories {
   @route("/{repositoryId}")
   @permission(Permission.integrationManage)
   @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE)
-  delete(@path repositoryId: RepositoryId, ...VersionedRequest): Deleted | Problem;
+  delete(@path repositoryId: RepositoryId, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 
   /** Lists the branches of a repository. Fails with `INVALID_STATE` until it is mirrored. */
   @get

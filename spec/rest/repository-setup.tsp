@@ -171,7 +171,7 @@ interface RepositorySetups {
   @route("/file")
   @permission(Permission.integrationManage)
   @raises(ErrorCode.NOT_FOUND, ErrorCode.INVALID_STATE, ErrorCode.CONFLICT)
-  store(@path repositoryId: RepositoryId): SetupFile | Problem;
+  store(@path repositoryId: RepositoryId, ...IdempotentRequest): SetupFile | Problem;
 }
 
 /** Proposals for the set-up of repositories. */

@@ -84,8 +84,8 @@ interface Retention {
   @expensive
   @route("/retention/preview")
   @permission(Permission.configManage, Permission.sessionRead)
-  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.CONFIG_UNAVAILABLE)
-  preview(@body body: RetentionPreviewRequest): {
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT)
+  preview(...IdempotentRequest, @body body: RetentionPreviewRequest): {
     @body body: RetentionPreview;
   } | Problem;
 
@@ -95,8 +95,8 @@ interface Retention {
   @expensive
   @route("/automations/{automationId}/retention/preview")
   @permission(Permission.automationRead, Permission.sessionRead)
-  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE)
-  previewAutomation(@path automationId: AutomationId, @body body: RetentionPreviewRequest): {
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT)
+  previewAutomation(@path automationId: AutomationId, ...IdempotentRequest, @body body: RetentionPreviewRequest): {
     @body body: RetentionPreview;
   } | Problem;
 }

@@ -81,7 +81,12 @@ interface Roles {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.STEP_UP_REQUIRED, ErrorCode.CONFLICT, ErrorCode.VERSION_CONFLICT,
     ErrorCode.PRECONDITION_FAILED
   )
-  write(@path name: RoleName, ...VersionedRequest, @body body: NewRole): Versioned<RoleDefinition> | Created<RoleDefinition> | Problem;
+  write(
+    @path name: RoleName,
+    ...VersionedRequest,
+    ...IdempotentRequest,
+    @body body: NewRole,
+  ): Versioned<RoleDefinition> | Created<RoleDefinition> | Problem;
 
   /** Deletes a custom role. Fails with `CONFLICT` if a member has it, and for a predefined role. */
   @delete
@@ -91,5 +96,5 @@ interface Roles {
   @raises(
     ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED
   )
-  delete(@path name: RoleName, ...VersionedRequest): Deleted | Problem;
+  delete(@path name: RoleName, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 }

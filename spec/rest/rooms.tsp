@@ -416,9 +416,9 @@ interface Rooms {
   @permission(Permission.roomCreate)
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.ROOM_NOT_FOUND, ErrorCode.AGENT_NOT_FOUND, ErrorCode.VERSION_CONFLICT,
-    ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE
+    ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT
   )
-  update(@path roomId: RoomId, ...VersionedRequest, @body body: RoomPatch): Versioned<Room> | Problem;
+  update(@path roomId: RoomId, ...VersionedRequest, ...IdempotentRequest, @body body: RoomPatch): Versioned<Room> | Problem;
 
   /**
    * Deletes a room with its events. Its clients receive `room_deleted`. Requires `room:manage` for a room of another user; fails with
@@ -427,8 +427,11 @@ interface Rooms {
   @delete
   @route("/{roomId}")
   @permission(Permission.roomCreate)
-  @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE)
-  delete(@path roomId: RoomId, ...VersionedRequest): Deleted | Problem;
+  @raises(
+    ErrorCode.ROOM_NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE,
+    ErrorCode.CONFLICT
+  )
+  delete(@path roomId: RoomId, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 
   /**
    * Invites a member of the tenant to a room. Adds them to `members`, and sends the event `room.invited` with `roomId` and `name` to their
@@ -439,7 +442,7 @@ interface Rooms {
   @route("/{roomId}/members/{userId}")
   @permission(Permission.roomCreate)
   @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.MEMBER_NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE)
-  invite(@path roomId: RoomId, @path userId: UserId): Versioned<Room> | Problem;
+  invite(@path roomId: RoomId, @path userId: UserId, ...IdempotentRequest): Versioned<Room> | Problem;
 
   /**
    * Removes a user from the `members` of a room. In a private room, their connections receive `room_deleted`. Has no effect if they are not
@@ -449,8 +452,8 @@ interface Rooms {
   @delete
   @route("/{roomId}/members/{userId}")
   @permission(Permission.roomRead)
-  @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE)
-  uninvite(@path roomId: RoomId, @path userId: UserId): Deleted | Problem;
+  @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT)
+  uninvite(@path roomId: RoomId, @path userId: UserId, ...IdempotentRequest): Deleted | Problem;
 
   /** Lists the people and agents who are in a room, sorted by ID. */
   @summary("Lists the participants of a room")

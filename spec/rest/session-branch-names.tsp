@@ -32,7 +32,7 @@ interface SessionBranchNames {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.INVALID_STATE,
     ErrorCode.CONFLICT
   )
-  rename(@path sessionId: SessionId, @body body: BranchName): BranchName | Problem;
+  rename(@path sessionId: SessionId, ...IdempotentRequest, @body body: BranchName): BranchName | Problem;
 }
 
 /** Data of the journal's entries about the branches of sessions. Their subject is `sessions/{sessionId}`. */

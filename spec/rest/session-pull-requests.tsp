@@ -340,9 +340,9 @@ interface SessionPullRequests {
   @raises(
     ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.NOT_FOUND,
     ErrorCode.INVALID_STATE,
-    ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
+    ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE, ErrorCode.CONFLICT
   )
-  cancelAutoMerge(@path sessionId: SessionId): SessionPullRequest | Problem;
+  cancelAutoMerge(@path sessionId: SessionId, ...IdempotentRequest): SessionPullRequest | Problem;
 
   /**
    * Replies to a thread of the session's pull request, resolves it, or does both. At the server, the author is the account of the token.
@@ -416,7 +416,7 @@ interface SessionPullRequests {
     ErrorCode.INVALID_STATE, ErrorCode.CONFLICT,
     ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
   )
-  deleteBranch(@path sessionId: SessionId): SessionPullRequest | Problem;
+  deleteBranch(@path sessionId: SessionId, ...IdempotentRequest): SessionPullRequest | Problem;
 }
 
 alias OfPullRequest = {

@@ -52,6 +52,7 @@ interface SessionInvitations {
 
     /** ID or email address of the member. */
     @path userId: UserId,
+    ...IdempotentRequest,
   ): Versioned<Session> | Problem;
 
   /**
@@ -69,6 +70,7 @@ interface SessionInvitations {
 
     /** ID or email address of the member. */
     @path userId: UserId,
+    ...IdempotentRequest,
   ): Deleted | Problem;
 }
 
@@ -95,6 +97,7 @@ interface PrivateSessions {
   open(
     /** ID of the session. */
     @path privateSessionId: SessionId,
+    ...IdempotentRequest,
   ): Versioned<Session> | Problem;
 }
 

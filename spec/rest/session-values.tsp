@@ -45,9 +45,14 @@ interface SessionValues {
   @sessionScoped
   @raises(
     ErrorCode.SESSION_NOT_FOUND, ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
-    ErrorCode.CONFIG_UNAVAILABLE
+    ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT
   )
-  update(@path sessionId: SessionId, ...VersionedRequest, @body body: SessionValueSet): Versioned<SessionValueSet> | Problem;
+  update(
+    @path sessionId: SessionId,
+    ...VersionedRequest,
+    ...IdempotentRequest,
+    @body body: SessionValueSet,
+  ): Versioned<SessionValueSet> | Problem;
 }
 
 /** Values of sessions. */

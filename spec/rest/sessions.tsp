@@ -300,9 +300,9 @@ interface Sessions {
   @sessionScoped
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.INVALID_STATE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND,
-    ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE
+    ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT
   )
-  update(@path sessionId: SessionId, ...VersionedRequest, @body body: SessionPatch): Versioned<Session> | Problem;
+  update(@path sessionId: SessionId, ...VersionedRequest, ...IdempotentRequest, @body body: SessionPatch): Versioned<Session> | Problem;
 
   /** Deletes a session with its log, workspace and configuration. A running turn is stopped. For its creator, `session:delete_own` suffices. */
   @summary("Deletes a session")
@@ -310,8 +310,8 @@ interface Sessions {
   @route("/{sessionId}")
   @permission(Permission.sessionDelete)
   @sessionScoped
-  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
-  delete(@path sessionId: SessionId, ...VersionedRequest): Deleted | Problem;
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT)
+  delete(@path sessionId: SessionId, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 
   /**
    * Archives a session. Archived sessions accept no turns and are omitted from lists by default. Fails with `TURN_IN_PROGRESS`

@@ -49,7 +49,8 @@ interface TenantSettings {
   @patch(#{ implicitOptionality: false })
   @permission(Permission.configManage)
   @raises(
-    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE,
+    ErrorCode.CONFLICT
   )
-  update(...VersionedRequest, @body body: SettingsPatch): Versioned<Settings> | Problem;
+  update(...VersionedRequest, ...IdempotentRequest, @body body: SettingsPatch): Versioned<Settings> | Problem;
 }

@@ -157,6 +157,7 @@ interface Skills {
   )
   replace(
     @path skillId: SkillId,
+    ...IdempotentRequest,
     ...VersionedRequest,
     @header contentType: "multipart/form-data",
 
@@ -170,8 +171,11 @@ interface Skills {
   @delete
   @route("/{skillId}")
   @permission(Permission.skillManage)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.OBJECTS_UNAVAILABLE)
-  delete(@path skillId: SkillId, ...VersionedRequest): Deleted | Problem;
+  @raises(
+    ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.OBJECTS_UNAVAILABLE,
+    ErrorCode.CONFLICT
+  )
+  delete(@path skillId: SkillId, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 
   /** Downloads a skill as a ZIP archive with its folder. */
   @summary("Downloads a skill")

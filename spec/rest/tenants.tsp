@@ -166,7 +166,7 @@ interface Tenants {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.VERSION_CONFLICT,
     ErrorCode.PRECONDITION_FAILED
   )
-  update(@path tenantId: TenantId, ...VersionedRequest, @body body: TenantPatch): Versioned<Tenant> | Problem;
+  update(@path tenantId: TenantId, ...VersionedRequest, ...IdempotentRequest, @body body: TenantPatch): Versioned<Tenant> | Problem;
 
   /**
    * Creates the link for the first owner of a tenant, in place of earlier ones. Fails with `CONFLICT` if the tenant has members, who decide

@@ -31,7 +31,7 @@ interface SessionPauses {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.INVALID_STATE,
     ErrorCode.TURN_IN_PROGRESS, ErrorCode.AGENT_NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE
   )
-  resume(@path sessionId: SessionId, @body body: PauseEnd): PauseEnded | Problem;
+  resume(@path sessionId: SessionId, ...IdempotentRequest, @body body: PauseEnd): PauseEnded | Problem;
 
   /**
    * Ends a pause without continuing: withdraws the interrupted work and all queued turns. Fails with `INVALID_STATE` if the session is not
@@ -42,8 +42,8 @@ interface SessionPauses {
   @route("/stop")
   @permission(Permission.sessionWrite)
   @sessionScoped
-  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.INVALID_STATE)
-  stop(@path sessionId: SessionId): PauseEnded | Problem;
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.INVALID_STATE, ErrorCode.CONFLICT)
+  stop(@path sessionId: SessionId, ...IdempotentRequest): PauseEnded | Problem;
 }
 
 @route("/api/v1/agents/{agentType}/limit-choice")
@@ -56,8 +56,8 @@ interface LimitChoices {
   @summary("Sets what happens at a usage limit")
   @put
   @permission(Permission.sessionWrite, Permission.sessionCreate)
-  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND)
-  write(@path agentType: AgentType, @body body: LimitChoice): {
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND, ErrorCode.CONFLICT)
+  write(@path agentType: AgentType, ...IdempotentRequest, @body body: LimitChoice): {
     @body body: LimitChoice;
   } | Problem;
 }

@@ -224,16 +224,17 @@ interface Webhooks {
   @route("/{webhookId}")
   @permission(Permission.integrationManage, Permission.auditRead)
   @raises(
-    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
+    ErrorCode.CONFLICT
   )
-  update(@path webhookId: WebhookId, ...VersionedRequest, @body body: WebhookPatch): Versioned<Webhook> | Problem;
+  update(@path webhookId: WebhookId, ...VersionedRequest, ...IdempotentRequest, @body body: WebhookPatch): Versioned<Webhook> | Problem;
 
   /** Deletes a webhook with its deliveries. */
   @delete
   @route("/{webhookId}")
   @permission(Permission.integrationManage)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
-  delete(@path webhookId: WebhookId, ...VersionedRequest): Deleted | Problem;
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT)
+  delete(@path webhookId: WebhookId, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 
   /**
    * Sends an entry of the type `webhook.tested` to the endpoint, once, and returns the result. Works for disabled webhooks, too.

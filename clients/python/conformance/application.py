@@ -62,6 +62,8 @@ class Application:
                 await self._rest.sessions.create(agent_type="echo", name=text)
             case "update":
                 await self._rest.sessions.update(session_id=session_id, name=text)
+            case "create_key":
+                await self._rest.api_keys.create(name=text, permissions=["session:read"])
             case "stream" | "resume":
                 loops = [self._rest.sessions.events_stream(session_id=session_id, after_seq=0) for _ in range(streams)]
                 await asyncio.gather(*(synced(loop, 2 if action == "resume" else 1) for loop in loops))

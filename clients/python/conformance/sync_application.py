@@ -58,6 +58,7 @@ class SyncApplication(Application):
             "search": lambda: self._sync.search.find(q=text),
             "create": lambda: sessions.create(agent_type="echo", name=text),
             "update": lambda: sessions.update(session_id=session_id, name=text),
+            "create_key": lambda: self._sync.api_keys.create(name=text, permissions=["session:read"]),
             "stream": follow,
             "resume": follow,
         }

@@ -71,6 +71,8 @@ export class Application {
         return this.#rest.sessions.create({ body: { agentType: "echo", name: text } }, options);
       case "update":
         return this.#rest.sessions.update({ sessionId, body: { name: text } }, options);
+      case "create_key":
+        return this.#rest.apiKeys.create({ body: { name: text, permissions: ["session:read"] } }, options);
       case "stream":
       case "resume": {
         const loops = Array.from({ length: streams }, () => this.#rest.follow(sessionId, { afterSeq: 0 }, options));

@@ -27,6 +27,11 @@ export function isSlow({ responses }: OperationModel): boolean {
   return responses.some(({ content }) => PROGRESS_TYPE in content);
 }
 
+/** Whether a value is a point in time, for which an SDK also accepts the type of its language. */
+export function isTime({ $ref, anyOf = [] }: JsonSchema): boolean {
+  return $ref === "#/$defs/Instant" || anyOf.some(isTime);
+}
+
 /** Returns the responses with which an operation ends. */
 export function finalResponses({ responses }: OperationModel): OperationModel["responses"] {
   return responses.flatMap((response) => {

@@ -1,6 +1,7 @@
 import type { JsonSchema, OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { docComment, importTypes, literal, lowerFirst, propertyName } from "../../../spec/protocol/src/emit/source-code.ts";
 import { typeOf } from "../../../spec/protocol/src/emit/types.ts";
+import { referencedName } from "../../../spec/protocol/src/schema-parts.ts";
 import { referencesOf } from "../client-parts.ts";
 import { operationError } from "../spec-error.ts";
 import { permissionsText } from "./needed-permissions.ts";
@@ -8,6 +9,7 @@ import {
   EVENT_STREAM,
   finalResponses,
   isSlow,
+  isTime,
   operationName,
   operationsOf,
   ownParameters,
@@ -28,7 +30,7 @@ export function emitRestClient(protocol: ProtocolModel): string {
     "spec/rest/*.tsp",
     'import type { Answer, RequestOptions, RestCaller, RestFiles, RestPages } from "../rest/rest-caller.ts";',
     importTypes([...referencedTypes(operations), ...referencesOf(items)], "./types.ts"),
-    ...operations.map((operation) => inputType(operation)),
+    ...operations.map((operation) => inputType(protocol, operation)),
     ...resources.map((resource) => resourceClass(protocol, resource)),
     `/** Endpoints that stream events. */
 export const EVENT_STREAM_ROUTES = {
@@ -52,12 +54,12 @@ function eventStreams({ operations }: ProtocolModel): OperationModel[] {
   return operations.filter(({ method: verb, responses }) => verb === "GET" && responses.some(({ content }) => EVENT_STREAM in content));
 }
 
-function inputType(operation: OperationModel): string {
+function inputType(protocol: ProtocolModel, operation: OperationModel): string {
   const fields = ownParameters(operation).map(
     ({ name, required, schema, doc }) =>
-      `${docComment(doc, "  ")}  readonly ${propertyName(name)}${required ? "" : "?"}: ${typeOf(schema, "  ")};\n`,
+      `${docComment(doc, "  ")}  readonly ${propertyName(name)}${required ? "" : "?"}: ${typeOf(schema, "  ")}${isTime(schema) ? " | Date" : ""};\n`,
   );
-  if (operation.body !== null) fields.push(`  readonly body: ${typeOf(operation.body)};\n`);
+  if (operation.body !== null) fields.push(`  readonly body: ${bodyType(protocol, operation.body)};\n`);
   if (operation.takesFiles)
     fields.push(
       "  /** The files, or a form that contains them. The name of a `Blob` is `blob`; use a `File` to name it. */\n  readonly body: RestFiles;\n",
@@ -65,6 +67,18 @@ function inputType(operation: OperationModel): string {
   if (operation.takesBytes) fields.push("  readonly body: Blob;\n");
   const name = inputName(operation);
   return fields.length === 0 ? `export type ${name} = Record<never, never>;` : `export interface ${name} {\n${fields.join("")}}`;
+}
+
+/** Returns the type of a body. Its times can also be a `Date`. */
+function bodyType({ $defs }: ProtocolModel, body: JsonSchema): string {
+  const { properties = {}, required = [] } = $defs[referencedName(body.$ref ?? "")] ?? body;
+  const times = Object.entries(properties).filter(([, schema]) => isTime(schema));
+  if (times.length === 0) return typeOf(body);
+  const fields = times.map(
+    ([name, schema]) =>
+      `${docComment(schema.description, "    ")}    ${propertyName(name)}${required.includes(name) ? "" : "?"}: ${typeOf(schema)} | Date;\n`,
+  );
+  return `Omit<${typeOf(body)}, ${times.map(([name]) => literal(name)).join(" | ")}> & {\n${fields.join("")}  }`;
 }
 
 function resourceClass(protocol: ProtocolModel, resource: string): string {

@@ -54,7 +54,18 @@ export type Fields<Type extends MessageType> = Omit<Calls[Type]["message"], "typ
 export const READS: { readonly [type: string]: true | { readonly property: string; readonly values: readonly unknown[] } } = {
 ${reads.join("\n")}
 };`,
+    emitKeyedMessages(protocol),
   );
+}
+
+/** Returns the types of the messages that take an `idempotencyKey`. */
+export function keyedMessages({ messages, $defs }: ProtocolModel): string[] {
+  return messages.filter(({ model }) => $defs[model]?.properties?.["idempotencyKey"] !== undefined).map(({ type }) => type);
+}
+
+export function emitKeyedMessages(protocol: ProtocolModel): string {
+  return `/** Messages that take an \`idempotencyKey\`, with which they can be sent again. */
+export const KEYED_MESSAGES: readonly string[] = ${literal(keyedMessages(protocol))};`;
 }
 
 /** Emits a method for each message. */

@@ -1,11 +1,10 @@
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { PendingCalls } from "../../../packages/async/pending-calls.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
+import { GatewayError, outcomeUnknown } from "../../core/request/gateway-error.ts";
 import { type Peer, Unreachable } from "../../core/util/gateways.ts";
 import type { AcpConnection } from "../../transports/acp/acp-connection.ts";
 import type { RpcMessage, RpcRequest } from "../../transports/acp/json-rpc.ts";
 import type { PeerAccess } from "../relay/owner-search.ts";
-import { outcomeUnknown } from "../relay/owner-search.ts";
 import { FIRST_CLIENT_CODE, PeerSocket } from "../relay/peer-socket.ts";
 import { describeCaller } from "../relay/relayed-caller.ts";
 import {

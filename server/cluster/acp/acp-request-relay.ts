@@ -4,7 +4,7 @@ import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
+import { GatewayError, outcomeUnknown } from "../../core/request/gateway-error.ts";
 import { OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
 import {
@@ -19,7 +19,6 @@ import type { AcpRequests } from "../../transports/acp/transport/http-routes.ts"
 import { sseComment } from "../../transports/acp/transport/outbound-stream.ts";
 import { OwnerRequest, whileAnswering } from "../relay/owner-request.ts";
 import type { PeerAccess } from "../relay/owner-search.ts";
-import { outcomeUnknown } from "../relay/owner-search.ts";
 import { RelayFailures } from "../relay/relay-failures.ts";
 import { describeCaller } from "../relay/relayed-caller.ts";
 import { wholeEvents } from "../relay/whole-events.ts";

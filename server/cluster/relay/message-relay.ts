@@ -1,12 +1,12 @@
 import { CLOSE_CODES, type CloseCode } from "../../../generated/gateway/close-codes.ts";
 import { headerLength, writeHeader } from "../../../packages/event-log/text-frame.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
+import { GatewayError, outcomeUnknown } from "../../core/request/gateway-error.ts";
 import { type Peer, Unreachable } from "../../core/util/gateways.ts";
 import type { DecodedMessage } from "../../transports/pipeline/decode.ts";
 import type { MessageRouter } from "../../transports/pipeline/message-pipeline.ts";
 import type { ClientConnection, Relays } from "../../transports/websocket/client-connection.ts";
 import { encodeSignal, LINK_PATH, type LinkQuery, type RelayedClientState, type SignalFromOwner } from "./link-protocol.ts";
-import { outcomeUnknown, type PeerAccess } from "./owner-search.ts";
+import type { PeerAccess } from "./owner-search.ts";
 import { FIRST_CLIENT_CODE, PeerSocket } from "./peer-socket.ts";
 import { describeCaller } from "./relayed-caller.ts";
 

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { outcomeUnknown } from "../../core/request/gateway-error.ts";
 import { OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
-import { MIN_TIMEOUT_MS, OwnerSearch, outcomeUnknown } from "./owner-search.ts";
+import { MIN_TIMEOUT_MS, OwnerSearch } from "./owner-search.ts";
 
 const peer = (id: string): Peer => ({ id, address: `http://${id}.example` });
 const at = (id: string) => Promise.reject(new OwnedElsewhereError("session/1", peer(id)));

@@ -17,12 +17,6 @@ export function ownerUnavailable(): GatewayError {
   return new GatewayError("OWNER_UNAVAILABLE", "The responsible gateway does not answer. Nothing was changed. Retry later.");
 }
 
-/** Returns the error for a request whose owner failed after it had received the request. */
-export function outcomeUnknown(): GatewayError {
-  const message = "The gateway that handled the request has failed. Check whether the request took effect before sending it again.";
-  return new GatewayError("OUTCOME_UNKNOWN", message);
-}
-
 /** Takes requests to the gateway that owns their subject, and waits for the next owner if that one does not respond. */
 export class OwnerSearch {
   /** Listeners by the ID of the gateway whose end they wait for. */

@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from "node:http";
 import type { RouteRow } from "../../../generated/gateway/routes.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
+import { GatewayError, outcomeUnknown } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { type Peer, Unreachable } from "../../core/util/gateways.ts";
@@ -13,7 +13,6 @@ import type { HandledRequest, HttpRequest, OperationPipeline } from "../../trans
 import { syncBefore } from "../configuration/sync-before.ts";
 import { OwnerRequest, whileAnswering } from "./owner-request.ts";
 import type { PeerAccess } from "./owner-search.ts";
-import { outcomeUnknown } from "./owner-search.ts";
 import { RelayFailures } from "./relay-failures.ts";
 import { describeCaller } from "./relayed-caller.ts";
 import { HAS_CLIENT_LEFT, type RequestHead } from "./request-protocol.ts";

@@ -49,3 +49,9 @@ export function invalidField(path: string, message: string, summary = "The messa
 export function shuttingDown(): GatewayError {
   return new GatewayError("SHUTTING_DOWN", "The gateway is shutting down.");
 }
+
+/** Returns the error for a request whose owner failed after it had received the request. */
+export function outcomeUnknown(): GatewayError {
+  const message = "The gateway that handled the request has failed. Check whether the request took effect before sending it again.";
+  return new GatewayError("OUTCOME_UNKNOWN", message);
+}

@@ -1,10 +1,11 @@
 import { CLOSE_CODES, type CloseCode } from "../../../generated/gateway/close-codes.ts";
 import type { Handlers } from "../../../generated/gateway/handlers.ts";
+import { KEYED_MESSAGES } from "../../../generated/gateway/keyed-messages.ts";
 import { serializeError } from "../../../generated/gateway/serializers.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import type { Metrics } from "../../core/observability/metrics.ts";
-import { authorize, type SessionFinder } from "../../core/request/authorize.ts";
+import { authorize, checkPermission, type SessionFinder } from "../../core/request/authorize.ts";
 import { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
@@ -56,6 +57,8 @@ export interface MessagePipelineOptions<Connection> extends Pick<ModuleContext, 
   /** Records messages that were rejected for lack of a permission. */
   denials: Pick<Denials, "add">;
   noteDeviceWork: NoteDeviceWork;
+  /** Calls `handle` unless the message repeats an `idempotencyKey`. In that case it returns what the first call has returned. */
+  handleOnce: (membership: Membership, message: DecodedMessage["message"], handle: () => Promise<string>) => Promise<string | null>;
   /** Absent if the gateway is alone. */
   router?: MessageRouter<Connection> | undefined;
 }
@@ -117,24 +120,14 @@ export class MessagePipeline<Connection extends MessageConnection> {
         throw new GatewayError("UNAUTHENTICATED", "Authenticate first.");
       }
       checkLimit(rateLimit);
-      const session = membership === null ? null : await authorize(row, message, membership, this.#options.sessions);
-      if (session?.workspace.lacksFolder && needsWorker(row.type)) await session.workspace.restoreFolder();
-      // Drop queued messages if the gateway has closed the connection. If the client has closed it, handle them.
-      if (connection.wasClosed) throw new GatewayError("INVALID_STATE", "The connection is closed.");
-      const { address, clientId: correlationId } = connection;
-      const call = new Call({ membership, connection, session, http: null, address, correlationId, logger });
-      if (session !== null) session.runningRequests++;
-      try {
-        const reply = (await row.handle(this.#options.handlers, message, call)) as { ref?: string };
-        if (membership?.pairedDeviceId !== undefined) await this.#options.noteDeviceWork(membership, row.type, message, reply);
-        if (message.ref !== undefined) reply.ref = message.ref;
-        const sending = connection.reply(row.serializeReply(reply as never));
-        if (sending !== undefined) await sending;
-      } catch (error) {
-        throw await unlessDeleted(error, session);
-      } finally {
-        if (session !== null) session.runningRequests--;
-        call.replied();
+      const execute = () => this.#execute(connection, { row, message }, logger);
+      if (membership === null || message["idempotencyKey"] === undefined || !KEYED_MESSAGES.includes(row.type)) await execute();
+      else {
+        // The key is looked up before the session, which the first message may have deleted.
+        checkPermission(row, message, membership);
+        const handle = async () => row.serializeReply({ ...(await execute()), ref: undefined } as never);
+        const earlier = await this.#options.handleOnce(membership, message, handle);
+        if (earlier !== null) await connection.reply(withRef(earlier, message.ref));
       }
       return "ok";
     } catch (error) {
@@ -145,6 +138,31 @@ export class MessagePipeline<Connection extends MessageConnection> {
         this.#options.denials.add({ membership, address, correlationId: clientId, action: message.type });
       }
       return this.#sendError(connection, rejection, addresseeOf(message));
+    }
+  }
+
+  /** Authorizes and handles a message. Sends its reply, and returns it. */
+  async #execute(connection: Connection, { row, message }: DecodedMessage, logger: () => Logger): Promise<object> {
+    const { membership } = connection;
+    const session = membership === null ? null : await authorize(row, message, membership, this.#options.sessions);
+    if (session?.workspace.lacksFolder && needsWorker(row.type)) await session.workspace.restoreFolder();
+    // Drop queued messages if the gateway has closed the connection. If the client has closed it, handle them.
+    if (connection.wasClosed) throw new GatewayError("INVALID_STATE", "The connection is closed.");
+    const { address, clientId: correlationId } = connection;
+    const call = new Call({ membership, connection, session, http: null, address, correlationId, logger });
+    if (session !== null) session.runningRequests++;
+    try {
+      const reply = (await row.handle(this.#options.handlers, message, call)) as { ref?: string };
+      if (membership?.pairedDeviceId !== undefined) await this.#options.noteDeviceWork(membership, row.type, message, reply);
+      if (message.ref !== undefined) reply.ref = message.ref;
+      const sending = connection.reply(row.serializeReply(reply as never));
+      if (sending !== undefined) await sending;
+      return reply;
+    } catch (error) {
+      throw await unlessDeleted(error, session);
+    } finally {
+      if (session !== null) session.runningRequests--;
+      call.replied();
     }
   }
 
@@ -170,6 +188,10 @@ export class MessagePipeline<Connection extends MessageConnection> {
     connection.send(serializeError({ ...addressee, ...data, code, message }));
     return code;
   }
+}
+
+function withRef(reply: string, ref: string | undefined): string {
+  return ref === undefined ? reply : `${reply.slice(0, -1)},"ref":${JSON.stringify(ref)}}`;
 }
 
 function checkLimit(rateLimit: RateLimitResult): void {

@@ -2,7 +2,7 @@ import { hash, randomUUID } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Logger } from "../../core/observability/logger.ts";
-import { GatewayError, type GatewayErrorData } from "../../core/request/gateway-error.ts";
+import { GatewayError, type GatewayErrorData, outcomeUnknown } from "../../core/request/gateway-error.ts";
 import { type Membership, OperatorAccess } from "../../core/request/membership.ts";
 import type { DatabaseName } from "../../core/storage/sqlite/database-pool.ts";
 import type { Storage } from "../../core/storage/storage.ts";
@@ -27,6 +27,8 @@ export interface IdempotentRequest {
   stored: Answer | undefined;
   /** Whether the session of the request still has a change of its files. See `SessionWorkspace.confirmChange`. */
   readonly confirmChange: ((seq: number) => Promise<boolean>) | undefined;
+  /** Whether it fails with `OUTCOME_UNKNOWN`, instead of running again, if a kill has interrupted the first request. */
+  readonly isAtMostOnce?: boolean;
 }
 
 interface StoredRow {
@@ -155,6 +157,7 @@ export class Idempotency {
       const handler = row.headers;
       if (handler !== null && handler !== own && !(await this.#gateways.isGone(handler)))
         throw new StillRunningError({ retryAfterMs: ELSEWHERE_RETRY_MS });
+      if (request.isAtMostOnce) throw outcomeUnknown();
       // Only the same request creates the same resource.
       const sql = `UPDATE idempotent_requests SET body = CASE fingerprint WHEN ? THEN body END, fingerprint = ?, headers = ?, created_at = ?
                    WHERE user_id = ? AND key = ? AND status IS NULL AND headers IS NOT DISTINCT FROM ?`;

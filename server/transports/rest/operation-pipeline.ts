@@ -151,14 +151,27 @@ export class OperationPipeline {
   async #run(row: RouteRow, request: HttpRequest, membership: Membership | null, logger: () => Logger): Promise<HandledRequest> {
     if (membership?.pairedDeviceId !== undefined) checkDeviceLimits(row);
     const input = decodeInput(row, request);
-    const session = membership === null ? null : await authorize(row, input, membership, this.#options.sessions);
-    if (session?.workspace.lacksFolder && needsWorker(row.operation)) await session.workspace.restoreFolder();
-    // Errors would reveal to a visitor which addresses belong to members.
-    if (membership !== null && !row.forOperators && !(membership instanceof VisitorAccess)) {
-      await replaceAddresses(row.operation, input, (reference) => this.#options.members.userIdOf(membership.tenantId, reference));
+    const { idempotencyKey: key, prefer } = input as { idempotencyKey?: string; prefer?: string };
+    let session: SessionRuntime | null;
+    try {
+      session = membership === null ? null : await authorize(row, input, membership, this.#options.sessions);
+      if (session?.workspace.lacksFolder && needsWorker(row.operation)) await session.workspace.restoreFolder();
+      // Errors would reveal to a visitor which addresses belong to members.
+      if (membership !== null && !row.forOperators && !(membership instanceof VisitorAccess)) {
+        await replaceAddresses(row.operation, input, (reference) => this.#options.members.userIdOf(membership.tenantId, reference));
+      }
+    } catch (error) {
+      const isMissing = error instanceof GatewayError && error.code.endsWith("NOT_FOUND");
+      if (!isMissing || row.method !== "DELETE" || key === undefined || membership === null) throw error;
+      // The first request with this key may have deleted the session or the member.
+      const { idempotency } = this.#options;
+      const content = idempotentContent(row, request, input);
+      const { answer } = await idempotency.once(idempotency.request(membership, key), content, () => Promise.reject(error));
+      // A body may describe a session that the caller can no longer see.
+      if (answer.body !== "") throw error;
+      return { reply: { ...answer, headers: { ...answer.headers, "idempotency-replayed": "true" } }, replied: () => undefined };
     }
     const admitted = { row, request, input, membership, session, logger };
-    const { idempotencyKey: key, prefer } = input as { idempotencyKey?: string; prefer?: string };
     const waitMs = row.isSlow ? preferredWait(prefer) : null;
     if (waitMs === null || key === undefined || membership === null) return this.#execute(admitted);
     const { slowRequests, gate } = this.#options;

@@ -105,6 +105,7 @@ export class GatewayWebSocketServer implements SocketOwner, WebSocketEndpoint {
         protocolVersion: version ?? 1,
         supportedVersions: [...SUPPORTED_VERSIONS],
         requiresAuth: authenticated === null,
+        idempotencyKeys: true,
         server,
       }),
       serializeConnected({ clientId: connection.clientId, heartbeatIntervalMs: LIMITS.heartbeatInterval, ts: now() }),

@@ -59,6 +59,8 @@ func (a *application) use(ctx context.Context, c command) (result object, err er
 		_, err = a.Sessions.Create(ctx, diminuendo.NewSession{AgentType: diminuendo.Ptr("echo"), Name: &text})
 	case "update":
 		_, err = a.Sessions.Update(ctx, c.SessionID, diminuendo.SessionPatch{Name: &text})
+	case "create_key":
+		_, err = a.APIKeys.Create(ctx, diminuendo.NewAPIKey{Name: text, Permissions: []diminuendo.Permission{diminuendo.PermissionSessionRead}})
 	default:
 		err = a.follow(ctx, c, c.Streams)
 	}

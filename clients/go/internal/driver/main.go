@@ -35,7 +35,7 @@ func write(line object) {
 }
 
 func main() {
-	actions := []string{"read", "search", "create", "update", "stream", "resume", "follow_journal", "follow_session"}
+	actions := []string{"read", "search", "create", "update", "create_key", "stream", "resume", "follow_journal", "follow_session"}
 	write(object{"ready": object{"sdk": "go", "via": []string{"loop"}, "actions": actions}})
 	// That of open has no name.
 	applications := map[string]*application{}

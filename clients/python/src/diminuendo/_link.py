@@ -114,6 +114,8 @@ class Link(Generic[C]):
         self._open_since: float | None = None
         self._timer: asyncio.TimerHandle | None = None
         self._opening: asyncio.Future[None] | None = None
+        self._lifetime: asyncio.Task[bool] | None = None
+        """Waits until the link is closed. `asyncio.run` cancels it when its loop ends, which closes the link."""
 
     @property
     def state(self) -> ClientState:
@@ -126,6 +128,8 @@ class Link(Generic[C]):
             self._has_opened = False
             self._outage.end()
             self._outage.start()
+            self._lifetime = asyncio.ensure_future(asyncio.Event().wait())
+            self._lifetime.add_done_callback(lambda task: self.close(None) if task is self._lifetime else None)
             self._connect()
 
     async def open(self) -> None:
@@ -147,6 +151,9 @@ class Link(Generic[C]):
         reason = ClosedError("The client was closed." if error is None else f"The client was closed: {error}", error)
         opening, self._opening = self._opening, None
         previous = self._state
+        lifetime, self._lifetime = self._lifetime, None
+        if lifetime is not None:
+            lifetime.cancel()
         self._drop()
         self._stop_asking()
         self._state = "closed"

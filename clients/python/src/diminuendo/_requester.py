@@ -4,12 +4,13 @@ import json
 import re
 from collections.abc import AsyncIterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import datetime
 from http import HTTPStatus
 from io import SEEK_END
 from typing import IO, TYPE_CHECKING, Any, Generic, Protocol, TypeVar, cast
 from urllib.parse import quote
 
-from ._json_text import json_text
+from ._json_text import json_text, time_text
 
 if TYPE_CHECKING:
     import typing_extensions
@@ -104,6 +105,10 @@ class Request:
     """Whether the operation takes `Prefer: wait`, and responds with status 202 until its work has ended."""
     is_slow: bool = False
     """Whether the operation takes `Prefer: wait`, and responds with its progress until its work has ended."""
+
+    def __post_init__(self) -> None:
+        query = {name: time_text(value) if isinstance(value, datetime) else value for name, value in self.query.items()}
+        object.__setattr__(self, "query", query)
 
     @property
     def target(self) -> str:

@@ -97,6 +97,7 @@ class WebSocket:
             **secure,
         )
         self._task = asyncio.ensure_future(self._live())
+        self._task.add_done_callback(self._ended)
 
     def send(self, text: str) -> None:
         """Queues a message."""
@@ -115,7 +116,8 @@ class WebSocket:
         """Closes the connection without notifying its owner."""
         if not self._is_over:
             self._is_over = True
-            self._task.cancel()
+            if not self._task.cancelling():
+                self._task.cancel()
             _ENDING.add(self._task)
             self._task.add_done_callback(_ENDING.discard)
 
@@ -161,6 +163,12 @@ class WebSocket:
         except ConnectionClosed:
             # The reader reports it.
             return
+
+    def _ended(self, task: asyncio.Task[None]) -> None:
+        """`asyncio.run` cancels the task when its loop ends."""
+        if task.cancelled() and not self._is_over:
+            self._is_over = True
+            self._owner.socket_closed(ABNORMAL, "The event loop has ended.")
 
     def _rejected(self, problem: str, response: Response | None) -> None:
         if not self._is_over:

@@ -1,16 +1,17 @@
-import { type Fields, type MessageType, READS, type ReplyTo } from "../generated/calls.ts";
+import { type Fields, KEYED_MESSAGES, type MessageType, READS, type ReplyTo } from "../generated/calls.ts";
 import { DropGate } from "../generated/drop-gate.ts";
 import { eventJson } from "../generated/event-json.ts";
 import type { ServerEvent } from "../generated/events.ts";
 import { LIMITS } from "../generated/limits.ts";
 import { ConnectionLostError, GatewayError, QueueFullError, RequestTimeoutError } from "../shared/errors.ts";
+import { randomId } from "../shared/random-id.ts";
 import { Pacer } from "./pacer.ts";
 
 /** Options of a call. */
 export interface CallOptions<Reply> {
   /**
-   * Whether to resend the message if the connection is lost before the response. By default, only messages without side effects are
-   * resent.
+   * Whether to resend the message if the connection is lost before the response. By default, messages without side effects are
+   * resent, and those with an `idempotencyKey`.
    */
   readonly repeatable?: boolean;
   /** Whether to send the message before all waiting ones. It is exempt from the limit of waiting calls. */
@@ -27,6 +28,8 @@ interface PendingCall {
   readonly ref: string;
   readonly type: MessageType;
   readonly json: string;
+  /** The message with its `idempotencyKey`, if it takes one. */
+  readonly keyedJson?: string | undefined;
   readonly repeatable: boolean;
   readonly isDroppable: boolean;
   /** Whether the caller sends it again itself on the next connection. */
@@ -37,6 +40,8 @@ interface PendingCall {
   readonly reject: (error: Error) => void;
   readonly timer: ReturnType<typeof setTimeout>;
   sent: boolean;
+  /** Whether it was sent on a connection that was lost. */
+  mayHaveArrived?: boolean;
 }
 
 /**
@@ -60,6 +65,8 @@ export class PendingCalls {
   #lastRef = 0;
   /** Whether the gateway has announced that it closes the connection. */
   #isEnding = false;
+  /** Whether the gateway of the last connection supports `idempotencyKey`. */
+  #takesKeys = false;
 
   /**
    * @param timeoutMs time limit for a response, including the wait for a connection
@@ -85,10 +92,12 @@ export class PendingCalls {
     if (invalid !== null) return Promise.reject(invalid);
     const ref = String(++this.#lastRef);
     const json = JSON.stringify({ ...fields, type, ref });
-    const excess = tooLarge(type, json);
+    const repeatable = options.repeatable ?? isRead(type, fields);
+    const keyedJson = !repeatable && KEYED_MESSAGES.includes(type) ? withKey({ ...fields, type, ref }) : undefined;
+    const excess = tooLarge(type, keyedJson ?? json);
     if (excess !== null) return Promise.reject(excess);
     const { ifDropped, isHeld } = options;
-    if (ifDropped === undefined) return this.#enqueue({ ref, type, json, repeatable: options.repeatable ?? isRead(type, fields) }, options);
+    if (ifDropped === undefined) return this.#enqueue({ ref, type, json, keyedJson, repeatable }, options);
     if (this.#send === null || isHeld?.()) return Promise.resolve(ifDropped);
     const send = () => this.#enqueue({ ref, type, json, repeatable: false }, { ...options, repeatable: false, urgent: true });
     return this.#dropGate.pass(json.length, send).then(
@@ -97,7 +106,10 @@ export class PendingCalls {
     );
   }
 
-  #enqueue<Reply>(message: Pick<PendingCall, "ref" | "type" | "json" | "repeatable">, options: CallOptions<Reply>): Promise<Reply> {
+  #enqueue<Reply>(
+    message: Pick<PendingCall, "ref" | "type" | "json" | "keyedJson" | "repeatable">,
+    options: CallOptions<Reply>,
+  ): Promise<Reply> {
     const isOffline = this.#send === null && options.urgent !== true;
     if (isOffline && this.#waiting.length >= this.#maxQueued) return Promise.reject(new QueueFullError(this.#maxQueued));
     return new Promise((resolve, reject) => {
@@ -138,12 +150,19 @@ export class PendingCalls {
     this.#isEnding = false;
     clearTimeout(this.#pacing);
     for (const call of this.#calls.values()) {
-      if (!call.sent || call.repeatable) continue;
+      call.mayHaveArrived ||= call.sent;
+      call.sent = false;
+    }
+    this.#failUnrepeatable();
+  }
+
+  #failUnrepeatable(): void {
+    for (const call of this.#calls.values()) {
+      if (!call.mayHaveArrived || call.repeatable || (this.#takesKeys && call.keyedJson !== undefined)) continue;
       const message = `The connection was lost before ${call.type} was answered. Whether it took effect is unknown.`;
       this.#settle(call, () => call.reject(new ConnectionLostError(message)));
     }
     this.#waiting = [...this.#calls.values()];
-    for (const call of this.#waiting) call.sent = false;
   }
 
   /** Fails all calls. */
@@ -154,6 +173,10 @@ export class PendingCalls {
 
   /** Settles the call that an event answers, if any. */
   receive(event: ServerEvent): void {
+    if (event.type === "welcome" && this.#send === null) {
+      this.#takesKeys = event.idempotencyKeys === true;
+      this.#failUnrepeatable();
+    }
     if (event.type === "server_shutdown") this.#isEnding = true;
     const call = "ref" in event && event.ref !== undefined ? this.#calls.get(event.ref) : undefined;
     if (call === undefined) return;
@@ -191,14 +214,15 @@ export class PendingCalls {
       }
       this.#waiting.splice(index, 1);
       call.sent = true;
-      this.#send(call.json);
+      this.#send((this.#takesKeys && call.keyedJson) || call.json);
     }
   }
 
   #expire(call: PendingCall): void {
-    const message = call.sent
-      ? `${call.type} was not answered within ${this.#timeoutMs} ms. Whether it took effect is unknown.`
-      : `${call.type} could not be sent within ${this.#timeoutMs} ms.`;
+    const message =
+      call.sent || call.mayHaveArrived
+        ? `${call.type} was not answered within ${this.#timeoutMs} ms. Whether it took effect is unknown.`
+        : `${call.type} could not be sent within ${this.#timeoutMs} ms.`;
     this.#waiting = this.#waiting.filter((waiting) => waiting !== call);
     this.#settle(call, () => call.reject(RequestTimeoutError.after(message, this.obstacle)));
   }
@@ -208,6 +232,10 @@ export class PendingCalls {
     this.#calls.delete(call.ref);
     settle();
   }
+}
+
+function withKey(message: { readonly [field: string]: unknown }): string {
+  return JSON.stringify({ ...message, idempotencyKey: message["idempotencyKey"] ?? randomId() });
 }
 
 function isRead(type: MessageType, fields: object): boolean {

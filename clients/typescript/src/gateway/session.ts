@@ -53,7 +53,11 @@ export interface JoinedSession {
   stop(): Promise<Ack>;
   /** Sends guidance to the running turn. */
   steer(content: string): Promise<Ack>;
-  /** Answers a question or a permission request. */
+  /**
+   * Answers a question or a permission request. The answer is resent if the connection is lost, and counts once.
+   *
+   * @throws GatewayError QUESTION_NOT_FOUND if another answer came first
+   */
   answer(requestId: string, answer: Answer): Promise<Ack>;
   /** Leaves the session. Its loops end, and its listeners receive no further events. */
   leave(): Promise<void>;

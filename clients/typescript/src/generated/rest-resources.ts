@@ -390,9 +390,9 @@ export interface AuditListParams {
   /** Originator of the entries, for example `user:{userId}`. */
   readonly actor?: string;
   /** Earliest time. */
-  readonly from?: Instant;
+  readonly from?: Instant | Date;
   /** Time before which the entries were written. */
-  readonly to?: Instant;
+  readonly to?: Instant | Date;
   /** Words, regardless of case. Each has to occur in the type, in the path or name of the resource, or in the ID or name of the originator. */
   readonly search?: string;
   /** Order of the page. Ignored for streams. */
@@ -411,9 +411,9 @@ export interface AuditExportParams {
   /** Originator of the entries, for example `user:{userId}`. */
   readonly actor?: string;
   /** Earliest time. */
-  readonly from?: Instant;
+  readonly from?: Instant | Date;
   /** Time before which the entries were written. */
-  readonly to?: Instant;
+  readonly to?: Instant | Date;
   /** Words, regardless of case. Each has to occur in the type, in the path or name of the resource, or in the ID or name of the originator. */
   readonly search?: string;
   /** File format: `jsonl` for JSON Lines, `csv` for spreadsheets. */
@@ -432,9 +432,9 @@ export interface JournalListParams {
   /** Originator of the entries, for example `user:{userId}`. */
   readonly actor?: string;
   /** Earliest time. */
-  readonly from?: Instant;
+  readonly from?: Instant | Date;
   /** Time before which the entries were written. */
-  readonly to?: Instant;
+  readonly to?: Instant | Date;
   /** Order of the page. Ignored for streams. */
   readonly order?: EntryOrder;
   /** Continue a stream after this entry. */
@@ -476,6 +476,12 @@ export interface SessionsUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: SessionPatch;
 }
 
@@ -485,6 +491,12 @@ export interface SessionsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SessionsArchiveParams {
@@ -618,7 +630,14 @@ export interface PreparedSessionPrepareParams {
   readonly body: NewSession;
 }
 
-export type PreparedSessionDiscardParams = Record<never, never>;
+export interface PreparedSessionDiscardParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+}
 
 export interface TurnsRunParams {
   /**
@@ -680,12 +699,24 @@ export interface SessionInvitationsInviteParams {
   readonly sessionId: SessionId;
   /** ID or email address of the member. */
   readonly userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SessionInvitationsUninviteParams {
   readonly sessionId: SessionId;
   /** ID or email address of the member. */
   readonly userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface PrivateSessionsListParams {
@@ -698,6 +729,12 @@ export interface PrivateSessionsListParams {
 export interface PrivateSessionsOpenParams {
   /** ID of the session. */
   readonly privateSessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SessionQueueListParams {
@@ -707,25 +744,55 @@ export interface SessionQueueListParams {
 export interface SessionQueueUpdateParams {
   readonly sessionId: SessionId;
   readonly turnId: TurnId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: QueuedTurnPatch;
 }
 
 export interface SessionQueueWithdrawParams {
   readonly sessionId: SessionId;
   readonly turnId: TurnId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SessionPausesResumeParams {
   readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: PauseEnd;
 }
 
 export interface SessionPausesStopParams {
   readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface LimitChoicesWriteParams {
   readonly agentType: AgentType;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: LimitChoice;
 }
 
@@ -735,6 +802,12 @@ export interface SessionSettingsReadParams {
 
 export interface SessionSettingsUpdateParams {
   readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: AgentSettingsPatch;
 }
 
@@ -748,6 +821,12 @@ export interface SessionValuesUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: SessionValueSet;
 }
 
@@ -869,6 +948,12 @@ export interface SessionProcessesCreateParams {
 export interface SessionProcessesDeleteParams {
   readonly sessionId: SessionId;
   readonly processId: ProcessId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface RepositoriesListParams {
@@ -898,6 +983,12 @@ export interface RepositoriesUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: RepositoryPatch;
 }
 
@@ -907,6 +998,12 @@ export interface RepositoriesDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface RepositoriesBranchesParams {
@@ -955,6 +1052,12 @@ export interface RepositorySetupsProposeParams {
 
 export interface RepositorySetupsStoreParams {
   readonly repositoryId: RepositoryId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface PermissionRulesListParams {
@@ -967,6 +1070,12 @@ export interface PermissionRulesListParams {
 export interface PermissionRulesDeleteParams {
   /** ID of the rule. */
   readonly ruleId: Uuid;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SessionHostGrantsReadParams {
@@ -977,6 +1086,12 @@ export interface SessionHostGrantsReadParams {
 
 export interface SessionHostGrantsCreateParams {
   readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: NewHostGrant;
 }
 
@@ -984,6 +1099,12 @@ export interface SessionHostGrantsDeleteParams {
   readonly sessionId: SessionId;
   /** ID of the grant. */
   readonly grantId: Uuid;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface HostGrantsListParams {
@@ -996,6 +1117,12 @@ export interface HostGrantsListParams {
 export interface HostGrantsDeleteParams {
   /** ID of the grant. */
   readonly grantId: Uuid;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SessionChangesListParams {
@@ -1181,6 +1308,12 @@ export interface SessionPullRequestsMergeParams {
 
 export interface SessionPullRequestsCancelAutoMergeParams {
   readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SessionPullRequestsReplyParams {
@@ -1218,10 +1351,22 @@ export interface SessionPullRequestsRerunChecksParams {
 
 export interface SessionPullRequestsDeleteBranchParams {
   readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SessionBranchNamesRenameParams {
   readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: BranchName;
 }
 
@@ -1546,6 +1691,12 @@ export interface FilesReadParams {
 
 export interface FilesDeleteParams {
   readonly fileId: FileId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
@@ -1640,6 +1791,12 @@ export interface UploadsDeleteParams {
   readonly uploadId: FileId;
   /** Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`. */
   readonly tusResumable?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface AgentsListParams {
@@ -1676,6 +1833,12 @@ export interface AgentsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface AgentSignInsStartParams {
@@ -1713,6 +1876,12 @@ export interface AgentProgramsReadNewestParams {
 export interface AgentProgramsInstallParams {
   /** The `id` of a listed program, for example `claude-code`. */
   readonly programId: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: AgentProgramVersion;
 }
 
@@ -1737,6 +1906,12 @@ export interface SessionMcpServersWriteParams {
 export interface SessionMcpServersDeleteParams {
   readonly sessionId: SessionId;
   readonly name: McpServerName;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface AgentMcpServersListParams {
@@ -1756,6 +1931,12 @@ export interface AgentMcpServersWriteParams {
 export interface AgentMcpServersDeleteParams {
   readonly agentType: AgentType;
   readonly name: McpServerName;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface McpServersListParams {
@@ -1784,6 +1965,12 @@ export interface McpServersDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface McpConnectionsListParams {
@@ -1804,6 +1991,12 @@ export interface McpConnectionsCompleteParams {
 
 export interface McpConnectionsDeleteParams {
   readonly name: McpServerName;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export type MeReadParams = Record<never, never>;
@@ -1815,6 +2008,12 @@ export interface MeUpdatePreferencesParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: PreferencesPatch;
 }
 
@@ -1844,6 +2043,12 @@ export interface MeDeleteDeviceParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface UsersReadNameParams {
@@ -1859,6 +2064,12 @@ export interface MembersListParams {
 }
 
 export interface MembersCreateParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: NewMember;
 }
 
@@ -1868,6 +2079,12 @@ export interface MembersReadParams {
 
 export interface MembersUpdateParams {
   readonly userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: MemberPatch;
 }
 
@@ -1886,10 +2103,22 @@ export interface MembersDeleteParams {
    * else the owner who joined first.
    */
   readonly successor?: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface MembersEraseParams {
   readonly userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export type NotificationsReadParams = Record<never, never>;
@@ -1959,15 +2188,33 @@ export interface TenantSettingsUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: SettingsPatch;
 }
 
 export interface RetentionPreviewParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: RetentionPreviewRequest;
 }
 
 export interface RetentionPreviewAutomationParams {
   readonly automationId: AutomationId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: RetentionPreviewRequest;
 }
 
@@ -1998,6 +2245,12 @@ export interface ProjectsUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: ProjectPatch;
 }
 
@@ -2007,6 +2260,12 @@ export interface ProjectsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface RoomsListParams {
@@ -2036,6 +2295,12 @@ export interface RoomsUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: RoomPatch;
 }
 
@@ -2045,16 +2310,34 @@ export interface RoomsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface RoomsInviteParams {
   readonly roomId: RoomId;
   readonly userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface RoomsUninviteParams {
   readonly roomId: RoomId;
   readonly userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface RoomsParticipantsParams {
@@ -2104,6 +2387,12 @@ export interface RoomTokensCreateParams {
 }
 
 export interface RoomTokensRevokeParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: RoomTokenRevocation;
 }
 
@@ -2115,7 +2404,10 @@ export interface ApiKeysListParams {
 }
 
 export interface ApiKeysCreateParams {
-  readonly body: NewApiKey;
+  readonly body: Omit<NewApiKey, "expiresAt"> & {
+    /** Time at which the key expires. By default it does not expire. */
+    expiresAt?: Instant | Date;
+  };
 }
 
 export interface ApiKeysReadParams {
@@ -2128,7 +2420,16 @@ export interface ApiKeysUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  readonly body: ApiKeyPatch;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+  readonly body: Omit<ApiKeyPatch, "expiresAt"> & {
+    /** Time at which the key expires; null if it does not expire. */
+    expiresAt?: Instant | null | Date;
+  };
 }
 
 export interface ApiKeysDeleteParams {
@@ -2137,6 +2438,12 @@ export interface ApiKeysDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface ApiKeysRotateParams {
@@ -2161,6 +2468,12 @@ export interface RolesWriteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: NewRole;
 }
 
@@ -2170,6 +2483,12 @@ export interface RolesDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface JobsListParams {
@@ -2245,6 +2564,12 @@ export interface SkillsReadParams {
 
 export interface SkillsReplaceParams {
   readonly skillId: SkillId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
@@ -2259,6 +2584,12 @@ export interface SkillsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SkillsContentParams {
@@ -2313,9 +2644,9 @@ export interface SearchFindParams {
   /** User who wrote the message, created the resource, or caused the entry. */
   readonly userId?: UserId;
   /** Earliest time of a result. */
-  readonly from?: Instant;
+  readonly from?: Instant | Date;
   /** Time before which the results lie. */
-  readonly to?: Instant;
+  readonly to?: Instant | Date;
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
   readonly limit?: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
@@ -2345,9 +2676,9 @@ export interface SearchSuggestParams {
   /** User who wrote the message, created the resource, or caused the entry. */
   readonly userId?: UserId;
   /** Earliest time of a result. */
-  readonly from?: Instant;
+  readonly from?: Instant | Date;
   /** Time before which the results lie. */
-  readonly to?: Instant;
+  readonly to?: Instant | Date;
   /** Maximum number of suggestions. */
   readonly limit?: number;
 }
@@ -2378,6 +2709,12 @@ export interface SignInProvidersDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface DirectoriesReadParams {
@@ -2390,6 +2727,12 @@ export interface DirectoriesWriteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: DirectoryRules;
 }
 
@@ -2399,6 +2742,12 @@ export interface DirectoriesCreateTokenParams {
 
 export interface DirectoriesDeleteTokenParams {
   readonly name: SignInProviderName;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface CredentialsListParams {
@@ -2437,6 +2786,12 @@ export interface CredentialsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface PersonalCredentialsListParams {
@@ -2465,6 +2820,12 @@ export interface PersonalCredentialsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface PersonalSignInsStartParams {
@@ -2496,6 +2857,12 @@ export interface PersonalSignedInAgentsListParams {
 
 export interface PersonalSignedInAgentsDeleteParams {
   readonly agentType: AgentType;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SignedInAgentsListParams {
@@ -2507,10 +2874,22 @@ export interface SignedInAgentsListParams {
 
 export interface SignedInAgentsDeleteParams {
   readonly agentType: AgentType;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SignedInAgentsClaimParams {
   readonly agentType: AgentType;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface InvitationsListParams {
@@ -2526,6 +2905,12 @@ export interface InvitationsCreateParams {
 
 export interface InvitationsDeleteParams {
   readonly invitationId: InvitationId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface InvitationsAcceptParams {
@@ -2559,6 +2944,12 @@ export interface IntegrationsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface WebhooksListParams {
@@ -2582,6 +2973,12 @@ export interface WebhooksUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: WebhookPatch;
 }
 
@@ -2591,6 +2988,12 @@ export interface WebhooksDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface WebhooksTestParams {
@@ -2657,6 +3060,12 @@ export interface TenantsUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: TenantPatch;
 }
 
@@ -2714,6 +3123,12 @@ export interface FlagsWriteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: FlagSet;
 }
 
@@ -2802,9 +3217,9 @@ export interface BillingLedgerParams {
   /** User who ran the turns, or granted the credits. */
   readonly userId?: UserId;
   /** Time of the first entry. */
-  readonly from?: Instant;
+  readonly from?: Instant | Date;
   /** Time after the last entry. */
-  readonly to?: Instant;
+  readonly to?: Instant | Date;
 }
 
 export interface BillingExportParams {
@@ -2815,9 +3230,9 @@ export interface BillingExportParams {
   /** User who ran the turns, or granted the credits. */
   readonly userId?: UserId;
   /** Time of the first entry. */
-  readonly from?: Instant;
+  readonly from?: Instant | Date;
   /** Time after the last entry. */
-  readonly to?: Instant;
+  readonly to?: Instant | Date;
 }
 
 export interface BillingUsageParams {
@@ -2863,6 +3278,12 @@ export interface BillingWriteBudgetParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: Budget;
 }
 
@@ -2884,6 +3305,12 @@ export interface AutomationsCreateParams {
 }
 
 export interface AutomationsPreviewParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: TriggerPreview;
 }
 
@@ -2906,6 +3333,12 @@ export interface AutomationsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface AutomationsRunParams {
@@ -3156,6 +3589,12 @@ export interface PairedDevicesListParams {
 
 export interface PairedDevicesDeleteParams {
   readonly pairedDeviceId: PairedDeviceId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export type OperationsHealthParams = Record<never, never>;
@@ -3268,7 +3707,7 @@ export class SessionsRest {
    * Requires `session:write`. `PATCH /api/v1/sessions/{sessionId}`.
    */
   update(input: SessionsUpdateParams, options?: RequestOptions): Promise<Answer<Session>> {
-    return this.#rest.request<Session>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Session>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -3277,7 +3716,7 @@ export class SessionsRest {
    * Requires `session:delete`. `DELETE /api/v1/sessions/{sessionId}`.
    */
   delete(input: SessionsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -3439,7 +3878,7 @@ export class PreparedSessionRest {
    * Requires `session:create`. `DELETE /api/v1/prepared-session`.
    */
   discard(input: PreparedSessionDiscardParams = {}, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/prepared-session","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/prepared-session","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -3636,7 +4075,7 @@ export class SessionInvitationsRest {
    * Requires `session:write`. `PUT /api/v1/sessions/{sessionId}/members/{userId}`.
    */
   invite(input: SessionInvitationsInviteParams, options?: RequestOptions): Promise<Answer<Session>> {
-    return this.#rest.request<Session>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/members/{userId}","body":"json"}, input, options);
+    return this.#rest.request<Session>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/members/{userId}","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -3646,7 +4085,7 @@ export class SessionInvitationsRest {
    * Requires `session:read`. `DELETE /api/v1/sessions/{sessionId}/members/{userId}`.
    */
   uninvite(input: SessionInvitationsUninviteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/members/{userId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/members/{userId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -3674,7 +4113,7 @@ export class PrivateSessionsRest {
    * Requires `session:manage` and `session:read`. `POST /api/v1/private-sessions/{privateSessionId}/open`.
    */
   open(input: PrivateSessionsOpenParams, options?: RequestOptions): Promise<Answer<Session>> {
-    return this.#rest.request<Session>({"method":"POST","path":"/api/v1/private-sessions/{privateSessionId}/open","body":"json"}, input, options);
+    return this.#rest.request<Session>({"method":"POST","path":"/api/v1/private-sessions/{privateSessionId}/open","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -3700,7 +4139,7 @@ export class SessionQueueRest {
    * Requires `session:write`. `PATCH /api/v1/sessions/{sessionId}/queue/{turnId}`.
    */
   update(input: SessionQueueUpdateParams, options?: RequestOptions): Promise<Answer<TurnReceipt>> {
-    return this.#rest.request<TurnReceipt>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/queue/{turnId}","body":"json"}, input, options);
+    return this.#rest.request<TurnReceipt>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/queue/{turnId}","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -3709,7 +4148,7 @@ export class SessionQueueRest {
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/queue/{turnId}`.
    */
   withdraw(input: SessionQueueWithdrawParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/queue/{turnId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/queue/{turnId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -3727,7 +4166,7 @@ export class SessionPausesRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pause/resume`.
    */
   resume(input: SessionPausesResumeParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pause/resume","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pause/resume","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -3737,7 +4176,7 @@ export class SessionPausesRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pause/stop`.
    */
   stop(input: SessionPausesStopParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pause/stop","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pause/stop","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -3755,7 +4194,7 @@ export class LimitChoicesRest {
    * Requires `session:write` and `session:create`. `PUT /api/v1/agents/{agentType}/limit-choice`.
    */
   write(input: LimitChoicesWriteParams, options?: RequestOptions): Promise<Answer<LimitChoice>> {
-    return this.#rest.request<LimitChoice>({"method":"PUT","path":"/api/v1/agents/{agentType}/limit-choice","body":"json"}, input, options);
+    return this.#rest.request<LimitChoice>({"method":"PUT","path":"/api/v1/agents/{agentType}/limit-choice","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -3782,7 +4221,7 @@ export class SessionSettingsRest {
    * Requires `session:write`. `PATCH /api/v1/sessions/{sessionId}/settings`.
    */
   update(input: SessionSettingsUpdateParams, options?: RequestOptions): Promise<Answer<AgentSettings>> {
-    return this.#rest.request<AgentSettings>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/settings","body":"json"}, input, options);
+    return this.#rest.request<AgentSettings>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/settings","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -3822,7 +4261,7 @@ export class SessionValuesRest {
    * Requires `config:write` and `session:read`. `PATCH /api/v1/sessions/{sessionId}/values`.
    */
   update(input: SessionValuesUpdateParams, options?: RequestOptions): Promise<Answer<SessionValueSet>> {
-    return this.#rest.request<SessionValueSet>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/values","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<SessionValueSet>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/values","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -4044,7 +4483,7 @@ export class SessionProcessesRest {
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/processes/{processId}`.
    */
   delete(input: SessionProcessesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/processes/{processId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/processes/{processId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -4094,7 +4533,7 @@ export class RepositoriesRest {
    * Requires `integration:manage`. `PATCH /api/v1/repositories/{repositoryId}`.
    */
   update(input: RepositoriesUpdateParams, options?: RequestOptions): Promise<Answer<Repository>> {
-    return this.#rest.request<Repository>({"method":"PATCH","path":"/api/v1/repositories/{repositoryId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Repository>({"method":"PATCH","path":"/api/v1/repositories/{repositoryId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -4106,7 +4545,7 @@ export class RepositoriesRest {
    * Requires `integration:manage`. `DELETE /api/v1/repositories/{repositoryId}`.
    */
   delete(input: RepositoriesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/repositories/{repositoryId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/repositories/{repositoryId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -4181,7 +4620,7 @@ export class RepositorySetupsRest {
    * Requires `integration:manage`. `POST /api/v1/repositories/{repositoryId}/setup/file`.
    */
   store(input: RepositorySetupsStoreParams, options?: RequestOptions): Promise<Answer<SetupFile>> {
-    return this.#rest.request<SetupFile>({"method":"POST","path":"/api/v1/repositories/{repositoryId}/setup/file","body":"json"}, input, options);
+    return this.#rest.request<SetupFile>({"method":"POST","path":"/api/v1/repositories/{repositoryId}/setup/file","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -4207,7 +4646,7 @@ export class PermissionRulesRest {
    * Requires `session:read`. `DELETE /api/v1/me/permission-rules/{ruleId}`.
    */
   delete(input: PermissionRulesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/permission-rules/{ruleId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/permission-rules/{ruleId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -4235,7 +4674,7 @@ export class SessionHostGrantsRest {
    * Requires `session:write` and `host:grant`. `POST /api/v1/sessions/{sessionId}/host-grants`.
    */
   create(input: SessionHostGrantsCreateParams, options?: RequestOptions): Promise<Answer<HostGrant>> {
-    return this.#rest.request<HostGrant>({"method":"POST","path":"/api/v1/sessions/{sessionId}/host-grants","body":"json","statuses":[201]}, input, options);
+    return this.#rest.request<HostGrant>({"method":"POST","path":"/api/v1/sessions/{sessionId}/host-grants","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -4244,7 +4683,7 @@ export class SessionHostGrantsRest {
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/host-grants/{grantId}`.
    */
   delete(input: SessionHostGrantsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/host-grants/{grantId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/host-grants/{grantId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -4270,7 +4709,7 @@ export class HostGrantsRest {
    * Requires `integration:manage`. `DELETE /api/v1/host-grants/{grantId}`.
    */
   delete(input: HostGrantsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/host-grants/{grantId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/host-grants/{grantId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -4568,7 +5007,7 @@ export class SessionPullRequestsRest {
    * Requires `session:write` and `credential:manage`. `DELETE /api/v1/sessions/{sessionId}/pull-request/auto-merge`.
    */
   cancelAutoMerge(input: SessionPullRequestsCancelAutoMergeParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
-    return this.#rest.request<SessionPullRequest>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/pull-request/auto-merge","body":"json"}, input, options);
+    return this.#rest.request<SessionPullRequest>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/pull-request/auto-merge","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -4612,7 +5051,7 @@ export class SessionPullRequestsRest {
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/pull-request/branch`.
    */
   deleteBranch(input: SessionPullRequestsDeleteBranchParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
-    return this.#rest.request<SessionPullRequest>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/pull-request/branch","body":"json"}, input, options);
+    return this.#rest.request<SessionPullRequest>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/pull-request/branch","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -4637,7 +5076,7 @@ export class SessionBranchNamesRest {
    * Requires `session:write`. `PUT /api/v1/sessions/{sessionId}/branch/name`.
    */
   rename(input: SessionBranchNamesRenameParams, options?: RequestOptions): Promise<Answer<BranchName>> {
-    return this.#rest.request<BranchName>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/branch/name","body":"json"}, input, options);
+    return this.#rest.request<BranchName>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/branch/name","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -5059,7 +5498,7 @@ export class FilesRest {
    * Requires `file:write`. `DELETE /api/v1/files/{fileId}`.
    */
   delete(input: FilesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/files/{fileId}","body":"none","query":["permanent"],"headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/files/{fileId}","body":"none","query":["permanent"],"headers":{"idempotencyKey":"idempotency-key","ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -5172,7 +5611,7 @@ export class UploadsRest {
    * Requires `file:write`. `DELETE /api/v1/uploads/{uploadId}`.
    */
   delete(input: UploadsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/uploads/{uploadId}","body":"none","headers":{"tusResumable":"tus-resumable"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/uploads/{uploadId}","body":"none","headers":{"tusResumable":"tus-resumable","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5242,7 +5681,7 @@ export class AgentsRest {
    * Requires `credential:manage`. `DELETE /api/v1/agents/{agentType}`.
    */
   delete(input: AgentsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/agents/{agentType}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/agents/{agentType}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5325,7 +5764,7 @@ export class AgentProgramsRest {
    * `POST /api/v1/agent-programs/{programId}/install`.
    */
   install(input: AgentProgramsInstallParams, options?: RequestOptions): Promise<Answer<ProgramInstallation>> {
-    return this.#rest.request<ProgramInstallation>({"method":"POST","path":"/api/v1/agent-programs/{programId}/install","body":"json","statuses":[202]}, input, options);
+    return this.#rest.request<ProgramInstallation>({"method":"POST","path":"/api/v1/agent-programs/{programId}/install","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
   }
 }
 
@@ -5379,7 +5818,7 @@ export class SessionMcpServersRest {
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/mcp-servers/{name}`.
    */
   delete(input: SessionMcpServersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/mcp-servers/{name}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/mcp-servers/{name}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5415,7 +5854,7 @@ export class AgentMcpServersRest {
    * Requires `config:manage`. `DELETE /api/v1/agents/{agentType}/mcp-servers/{name}`.
    */
   delete(input: AgentMcpServersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/agents/{agentType}/mcp-servers/{name}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/agents/{agentType}/mcp-servers/{name}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5460,7 +5899,7 @@ export class McpServersRest {
    * Requires `credential:manage`. `DELETE /api/v1/mcp-servers/{name}`.
    */
   delete(input: McpServersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/mcp-servers/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/mcp-servers/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5508,7 +5947,7 @@ export class McpConnectionsRest {
    * Requires `session:read`. `DELETE /api/v1/me/mcp-connections/{name}`.
    */
   delete(input: McpConnectionsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/mcp-connections/{name}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/mcp-connections/{name}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5546,7 +5985,7 @@ export class MeRest {
    * Requires `config:write`. `PATCH /api/v1/me/preferences`.
    */
   updatePreferences(input: MeUpdatePreferencesParams, options?: RequestOptions): Promise<Answer<Preferences>> {
-    return this.#rest.request<Preferences>({"method":"PATCH","path":"/api/v1/me/preferences","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Preferences>({"method":"PATCH","path":"/api/v1/me/preferences","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -5582,7 +6021,7 @@ export class MeRest {
    * Requires `config:write`. `DELETE /api/v1/me/devices/{deviceId}`.
    */
   deleteDevice(input: MeDeleteDeviceParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/devices/{deviceId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/devices/{deviceId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5625,7 +6064,7 @@ export class MembersRest {
    * Requires `member:write`. `POST /api/v1/members`.
    */
   create(input: MembersCreateParams, options?: RequestOptions): Promise<Answer<Member>> {
-    return this.#rest.request<Member>({"method":"POST","path":"/api/v1/members","body":"json","statuses":[201]}, input, options);
+    return this.#rest.request<Member>({"method":"POST","path":"/api/v1/members","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -5643,7 +6082,7 @@ export class MembersRest {
    * Requires `member:write`. `PATCH /api/v1/members/{userId}`.
    */
   update(input: MembersUpdateParams, options?: RequestOptions): Promise<Answer<Member>> {
-    return this.#rest.request<Member>({"method":"PATCH","path":"/api/v1/members/{userId}","body":"json"}, input, options);
+    return this.#rest.request<Member>({"method":"PATCH","path":"/api/v1/members/{userId}","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -5682,7 +6121,7 @@ export class MembersRest {
    * Requires `member:delete`. `DELETE /api/v1/members/{userId}`.
    */
   delete(input: MembersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/members/{userId}","body":"none","query":["successor"],"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/members/{userId}","body":"none","query":["successor"],"headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -5696,7 +6135,7 @@ export class MembersRest {
    * Requires `member:delete`. `DELETE /api/v1/members/{userId}/account`.
    */
   erase(input: MembersEraseParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/members/{userId}/account","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/members/{userId}/account","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5826,7 +6265,7 @@ export class TenantSettingsRest {
    * Requires `config:manage`. `PATCH /api/v1/settings`.
    */
   update(input: TenantSettingsUpdateParams, options?: RequestOptions): Promise<Answer<Settings>> {
-    return this.#rest.request<Settings>({"method":"PATCH","path":"/api/v1/settings","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Settings>({"method":"PATCH","path":"/api/v1/settings","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -5843,7 +6282,7 @@ export class RetentionRest {
    * Requires `config:manage` and `session:read`. `POST /api/v1/retention/preview`.
    */
   preview(input: RetentionPreviewParams, options?: RequestOptions): Promise<Answer<RetentionPreview>> {
-    return this.#rest.request<RetentionPreview>({"method":"POST","path":"/api/v1/retention/preview","body":"json"}, input, options);
+    return this.#rest.request<RetentionPreview>({"method":"POST","path":"/api/v1/retention/preview","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -5852,7 +6291,7 @@ export class RetentionRest {
    * Requires `automation:read` and `session:read`. `POST /api/v1/automations/{automationId}/retention/preview`.
    */
   previewAutomation(input: RetentionPreviewAutomationParams, options?: RequestOptions): Promise<Answer<RetentionPreview>> {
-    return this.#rest.request<RetentionPreview>({"method":"POST","path":"/api/v1/automations/{automationId}/retention/preview","body":"json"}, input, options);
+    return this.#rest.request<RetentionPreview>({"method":"POST","path":"/api/v1/automations/{automationId}/retention/preview","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -5896,7 +6335,7 @@ export class ProjectsRest {
    * Requires `project:write`. `PATCH /api/v1/projects/{projectId}`.
    */
   update(input: ProjectsUpdateParams, options?: RequestOptions): Promise<Answer<Project>> {
-    return this.#rest.request<Project>({"method":"PATCH","path":"/api/v1/projects/{projectId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Project>({"method":"PATCH","path":"/api/v1/projects/{projectId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -5906,7 +6345,7 @@ export class ProjectsRest {
    * Requires `project:manage`. `DELETE /api/v1/projects/{projectId}`.
    */
   delete(input: ProjectsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/projects/{projectId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/projects/{projectId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5968,7 +6407,7 @@ export class RoomsRest {
    * Requires `room:create`. `PATCH /api/v1/rooms/{roomId}`.
    */
   update(input: RoomsUpdateParams, options?: RequestOptions): Promise<Answer<Room>> {
-    return this.#rest.request<Room>({"method":"PATCH","path":"/api/v1/rooms/{roomId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Room>({"method":"PATCH","path":"/api/v1/rooms/{roomId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -5978,7 +6417,7 @@ export class RoomsRest {
    * Requires `room:create`. `DELETE /api/v1/rooms/{roomId}`.
    */
   delete(input: RoomsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -5989,7 +6428,7 @@ export class RoomsRest {
    * Requires `room:create`. `PUT /api/v1/rooms/{roomId}/members/{userId}`.
    */
   invite(input: RoomsInviteParams, options?: RequestOptions): Promise<Answer<Room>> {
-    return this.#rest.request<Room>({"method":"PUT","path":"/api/v1/rooms/{roomId}/members/{userId}","body":"json"}, input, options);
+    return this.#rest.request<Room>({"method":"PUT","path":"/api/v1/rooms/{roomId}/members/{userId}","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -5999,7 +6438,7 @@ export class RoomsRest {
    * Requires `room:read`. `DELETE /api/v1/rooms/{roomId}/members/{userId}`.
    */
   uninvite(input: RoomsUninviteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}/members/{userId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}/members/{userId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -6084,7 +6523,7 @@ export class RoomTokensRest {
    * Requires `room:manage`. `POST /api/v1/room-tokens/revoke`.
    */
   revoke(input: RoomTokensRevokeParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"POST","path":"/api/v1/room-tokens/revoke","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"POST","path":"/api/v1/room-tokens/revoke","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6132,7 +6571,7 @@ export class ApiKeysRest {
    * Requires `config:write`. `PATCH /api/v1/api-keys/{apiKeyId}`.
    */
   update(input: ApiKeysUpdateParams, options?: RequestOptions): Promise<Answer<ApiKey>> {
-    return this.#rest.request<ApiKey>({"method":"PATCH","path":"/api/v1/api-keys/{apiKeyId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<ApiKey>({"method":"PATCH","path":"/api/v1/api-keys/{apiKeyId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -6141,7 +6580,7 @@ export class ApiKeysRest {
    * Requires `config:write`. `DELETE /api/v1/api-keys/{apiKeyId}`.
    */
   delete(input: ApiKeysDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/api-keys/{apiKeyId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/api-keys/{apiKeyId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -6188,7 +6627,7 @@ export class RolesRest {
    * Requires `member:write`. `PUT /api/v1/roles/{name}`.
    */
   write(input: RolesWriteParams, options?: RequestOptions): Promise<Answer<RoleDefinition>> {
-    return this.#rest.request<RoleDefinition>({"method":"PUT","path":"/api/v1/roles/{name}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[200,201]}, input, options);
+    return this.#rest.request<RoleDefinition>({"method":"PUT","path":"/api/v1/roles/{name}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[200,201]}, input, options);
   }
 
   /**
@@ -6197,7 +6636,7 @@ export class RolesRest {
    * Requires `member:write`. `DELETE /api/v1/roles/{name}`.
    */
   delete(input: RolesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/roles/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/roles/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6300,7 +6739,7 @@ export class SkillsRest {
    * Requires `skill:write`. `PUT /api/v1/skills/{skillId}`.
    */
   replace(input: SkillsReplaceParams, options?: RequestOptions): Promise<Answer<Skill>> {
-    return this.#rest.request<Skill>({"method":"PUT","path":"/api/v1/skills/{skillId}","body":"json","takesFiles":true,"headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Skill>({"method":"PUT","path":"/api/v1/skills/{skillId}","body":"json","takesFiles":true,"headers":{"idempotencyKey":"idempotency-key","ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 
   /**
@@ -6309,7 +6748,7 @@ export class SkillsRest {
    * Requires `skill:manage`. `DELETE /api/v1/skills/{skillId}`.
    */
   delete(input: SkillsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/skills/{skillId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/skills/{skillId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -6449,7 +6888,7 @@ export class SignInProvidersRest {
    * Requires `tenant:admin`. `DELETE /api/v1/sign-in-providers/{name}`.
    */
   delete(input: SignInProvidersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sign-in-providers/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sign-in-providers/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6487,7 +6926,7 @@ export class DirectoriesRest {
    * Requires `tenant:admin`. `PUT /api/v1/sign-in-providers/{name}/directory`.
    */
   write(input: DirectoriesWriteParams, options?: RequestOptions): Promise<Answer<ProviderDirectory>> {
-    return this.#rest.request<ProviderDirectory>({"method":"PUT","path":"/api/v1/sign-in-providers/{name}/directory","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<ProviderDirectory>({"method":"PUT","path":"/api/v1/sign-in-providers/{name}/directory","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -6520,7 +6959,7 @@ export class DirectoriesRest {
    * Requires `tenant:admin`. `DELETE /api/v1/sign-in-providers/{name}/scim-token`.
    */
   deleteToken(input: DirectoriesDeleteTokenParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sign-in-providers/{name}/scim-token","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sign-in-providers/{name}/scim-token","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6574,7 +7013,7 @@ export class CredentialsRest {
    * Requires `credential:manage`. `DELETE /api/v1/credentials/{name}`.
    */
   delete(input: CredentialsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/credentials/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/credentials/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6619,7 +7058,7 @@ export class PersonalCredentialsRest {
    * Requires `session:read`. `DELETE /api/v1/me/credentials/{name}`.
    */
   delete(input: PersonalCredentialsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/credentials/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/credentials/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6691,7 +7130,7 @@ export class PersonalSignedInAgentsRest {
    * Requires `session:read`. `DELETE /api/v1/me/signed-in-agents/{agentType}`.
    */
   delete(input: PersonalSignedInAgentsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/signed-in-agents/{agentType}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/signed-in-agents/{agentType}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6718,7 +7157,7 @@ export class SignedInAgentsRest {
    * `DELETE /api/v1/signed-in-agents/{agentType}`.
    */
   delete(input: SignedInAgentsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/signed-in-agents/{agentType}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/signed-in-agents/{agentType}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -6728,7 +7167,7 @@ export class SignedInAgentsRest {
    * `POST /api/v1/signed-in-agents/{agentType}/claim`.
    */
   claim(input: SignedInAgentsClaimParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"POST","path":"/api/v1/signed-in-agents/{agentType}/claim","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"POST","path":"/api/v1/signed-in-agents/{agentType}/claim","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6764,7 +7203,7 @@ export class InvitationsRest {
    * Requires `member:write`. `DELETE /api/v1/invitations/{invitationId}`.
    */
   delete(input: InvitationsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/invitations/{invitationId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/invitations/{invitationId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -6860,7 +7299,7 @@ export class IntegrationsRest {
    * Requires `integration:manage`. `DELETE /api/v1/integrations/{integration}`.
    */
   delete(input: IntegrationsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/integrations/{integration}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/integrations/{integration}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6908,7 +7347,7 @@ export class WebhooksRest {
    * Requires `integration:manage` and `audit:read`. `PATCH /api/v1/webhooks/{webhookId}`.
    */
   update(input: WebhooksUpdateParams, options?: RequestOptions): Promise<Answer<Webhook>> {
-    return this.#rest.request<Webhook>({"method":"PATCH","path":"/api/v1/webhooks/{webhookId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Webhook>({"method":"PATCH","path":"/api/v1/webhooks/{webhookId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -6917,7 +7356,7 @@ export class WebhooksRest {
    * Requires `integration:manage`. `DELETE /api/v1/webhooks/{webhookId}`.
    */
   delete(input: WebhooksDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/webhooks/{webhookId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/webhooks/{webhookId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -6999,7 +7438,7 @@ export class TenantsRest {
    * `PATCH /api/v1/tenants/{tenantId}`.
    */
   update(input: TenantsUpdateParams, options?: RequestOptions): Promise<Answer<Tenant>> {
-    return this.#rest.request<Tenant>({"method":"PATCH","path":"/api/v1/tenants/{tenantId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Tenant>({"method":"PATCH","path":"/api/v1/tenants/{tenantId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -7102,7 +7541,7 @@ export class FlagsRest {
    * `PUT /api/v1/flags`.
    */
   write(input: FlagsWriteParams, options?: RequestOptions): Promise<Answer<FlagSet>> {
-    return this.#rest.request<FlagSet>({"method":"PUT","path":"/api/v1/flags","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<FlagSet>({"method":"PUT","path":"/api/v1/flags","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -7297,7 +7736,7 @@ export class BillingRest {
    * Requires `billing:write`. `PUT /api/v1/billing/budget`.
    */
   writeBudget(input: BillingWriteBudgetParams, options?: RequestOptions): Promise<Answer<TenantBudget>> {
-    return this.#rest.request<TenantBudget>({"method":"PUT","path":"/api/v1/billing/budget","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<TenantBudget>({"method":"PUT","path":"/api/v1/billing/budget","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -7333,7 +7772,7 @@ export class AutomationsRest {
    * Requires `automation:read`. `POST /api/v1/automations/preview`.
    */
   preview(input: AutomationsPreviewParams, options?: RequestOptions): Promise<Answer<PlannedRuns>> {
-    return this.#rest.request<PlannedRuns>({"method":"POST","path":"/api/v1/automations/preview","body":"json"}, input, options);
+    return this.#rest.request<PlannedRuns>({"method":"POST","path":"/api/v1/automations/preview","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -7360,7 +7799,7 @@ export class AutomationsRest {
    * Requires `automation:write`. `DELETE /api/v1/automations/{automationId}`.
    */
   delete(input: AutomationsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/automations/{automationId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/automations/{automationId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -7737,7 +8176,7 @@ export class PairedDevicesRest {
    * `DELETE /api/v1/paired-devices/{pairedDeviceId}`.
    */
   delete(input: PairedDevicesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/paired-devices/{pairedDeviceId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/paired-devices/{pairedDeviceId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 

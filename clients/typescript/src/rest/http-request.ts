@@ -43,6 +43,8 @@ export function httpRequest(base: string, route: Route, input: object): HttpRequ
   if (takesFiles) return { url, method, headers: sent, body: formOf(body as RestFiles) };
   if (takesBytes) return { url, method, headers: { ...sent, "content-type": takesBytes }, body: body as Blob };
   rejectFunctions((body as { readonly outputSchema?: unknown } | null)?.outputSchema);
+  // JSON has null for an invalid date, which would remove an expiry.
+  for (const [name, value] of Object.entries(body ?? {})) if (value instanceof Date) timeText(name, value);
   // The gateway checks the size of a room's event, but cannot notice what JSON has lost.
   const event = path.endsWith("/events") && eventJson(body, "The event", Number.POSITIVE_INFINITY, TypeError);
   return { url, method, headers: { ...sent, "content-type": "application/json" }, body: event || JSON.stringify(body) };
@@ -78,9 +80,15 @@ function formOf(files: RestFiles): FormData {
 
 /** @throws TypeError if a URL cannot contain the value unchanged */
 function parameterText(name: string, value: unknown): string {
-  const text = String(value);
+  const text = value instanceof Date ? timeText(name, value) : String(value);
   if (/\p{Surrogate}/u.test(text)) throw new TypeError(`${name} is not valid Unicode.`);
   return text;
+}
+
+/** @throws TypeError for an invalid date */
+function timeText(name: string, time: Date): string {
+  if (Number.isNaN(time.getTime())) throw new TypeError(`${name} is an invalid Date.`);
+  return time.toISOString();
 }
 
 /** Encodes a path segment. Rejects `.` and `..`, which URLs resolve as other paths. */

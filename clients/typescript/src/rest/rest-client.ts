@@ -10,8 +10,8 @@ import { type UploadOptions, type UploadSource, uploadFile } from "./upload-file
 /**
  * A client of the gateway's REST API, with a method for each endpoint.
  *
- * If the response to a request is lost, the client repeats a GET, and a POST with an `Idempotency-Key`, which the gateway executes
- * only once. A PUT, PATCH or DELETE fails with a ConnectionLostError, as whether it took effect is unknown.
+ * If the response to a request is lost, the client repeats a GET, and a change with an `Idempotency-Key`, which the gateway executes
+ * only once. A change that takes no key fails with a ConnectionLostError, as whether it took effect is unknown.
  */
 export class RestClient extends RestResources {
   readonly #transport: RestTransport;

@@ -1,6 +1,6 @@
 import type { ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { messageDoc } from "../needed-permissions.ts";
-import { readCondition, replyOf } from "../sdk.ts";
+import { keyedMessages, readCondition, replyOf } from "../sdk.ts";
 import { argumentsOf, declaration, gathered, methodDoc, methodHead } from "./parameters.ts";
 import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase } from "./source.ts";
 import { namesIn } from "./types.ts";
@@ -77,5 +77,7 @@ export function emitGatewayCalls(protocol: ProtocolModel): string {
     `TurnEvent: TypeAlias = ${listed("Union[", [...new Set(durable.filter(({ model }) => "turnId" in (protocol.$defs[model]?.properties ?? {})).map(({ model }) => model))], "]")}\n${docString("An event that can belong to a turn.")}`,
     `READS: Mapping[str, tuple[str, frozenset[str]] | None] = ${listed("{", reads, "}")}
 ${docString("Messages without side effects, which can be sent again if their reply was lost. If that depends on a member of the\nmessage, lists its name and the values for which it holds.")}`,
+    `KEYED_MESSAGES: tuple[str, ...] = ${listed("(", keyedMessages(protocol).map(pythonLiteral), ")")}
+${docString("Messages that take an `idempotencyKey`, with which they can be sent again.")}`,
   );
 }

@@ -84,6 +84,7 @@ ${methods.join("\n")}`;
     "Methods for all operations of the REST API.",
     [
       importFrom("collections.abc", [...abc, ...used(["AsyncIterator", "Generator", "Sequence"])]),
+      importFrom("datetime", used(["datetime"])),
       importFrom("typing", [...typing, ...used(["Any"])]),
       "",
       importFrom("..._arguments", used(["UNSET", "Unset", "gathered"])),

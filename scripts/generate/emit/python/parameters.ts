@@ -1,4 +1,5 @@
 import type { JsonSchema, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import { isTime } from "../operations.ts";
 import { docString, INDENT, LINE_LENGTH, listed, pythonLiteral, snakeCase } from "./source.ts";
 import { isNullable, pythonType } from "./types.ts";
 
@@ -22,7 +23,8 @@ export function argumentsOf(protocol: ProtocolModel, type: string, without: read
 /** Returns the declaration of an argument. Its default is None, or a special value if null is a valid value. */
 export function declaration({ wireName, schema, isRequired }: Argument): string {
   const name = snakeCase(wireName);
-  const type = pythonType(schema, (referenced) => referenced, true);
+  const onWire = pythonType(schema, (referenced) => referenced, true);
+  const type = isTime(schema) ? `${onWire} | datetime` : onWire;
   if (isRequired) return `${name}: ${type}`;
   const [open, inner, close] = isNullable(schema) ? ["Union[", `${type}, Unset`, "] = UNSET"] : ["Optional[", type, "] = None"];
   const line = `${name}: ${open}${inner}${close}`;

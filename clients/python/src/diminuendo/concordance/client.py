@@ -20,7 +20,7 @@ from .._generated.concordance.types import (
     EntryPage,
     Operation,
 )
-from .._http import http_client
+from .._http import HttpClients
 from .._token import bearer_of
 from .._web_socket import farewells
 from .errors import ConcordanceError
@@ -77,7 +77,7 @@ class ConcordanceClient:
         bearer_of(api_key)
         self._nodes = Nodes(addresses, on_state, tls)
         self._actor = actor
-        self._http = http_client(httpx.Limits(keepalive_expiry=KEEP_ALIVE), tls)
+        self._http = HttpClients(httpx.Limits(keepalive_expiry=KEEP_ALIVE), tls)
         self._own_writes = OwnWrites()
         self.rest = ConcordanceOperations(NodeRequester(self._http, self._nodes, self._own_writes, api_key, timeout))
         self._forced = ConcordanceOperations(NodeRequester(self._http, self._nodes, self._own_writes, api_key, timeout, is_forced=True))
@@ -234,7 +234,7 @@ class ConcordanceClient:
         for watch in watches:
             await watch.gone()
         self.stream.close()
-        await self._http.aclose()
+        await self._http.close()
         await farewells()
 
     async def __aenter__(self) -> Self:
@@ -248,7 +248,7 @@ class ConcordanceClient:
 
     def _learn(self) -> None:
         """Gets the addresses of the other nodes on the first call."""
-        if self._learning is None and not self._is_known:
+        if (self._learning is None or self._learning.done()) and not self._is_known:
             self._learning = asyncio.ensure_future(self._ask_members())
 
     async def _ask_members(self) -> None:

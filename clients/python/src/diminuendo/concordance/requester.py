@@ -6,6 +6,7 @@ from dataclasses import replace
 
 import httpx
 
+from .._http import HttpClients
 from .._requester import Answer, Request, json_of
 from .._retry_policy import retry_policy_of
 from .attempts import Plan, make_call
@@ -27,7 +28,7 @@ class NodeRequester:
     """Sends requests: writes and linearizable reads to the leader, other reads to any node."""
 
     def __init__(
-        self, http: httpx.AsyncClient, nodes: Nodes, own_writes: OwnWrites, api_key: str, timeout: float, *, is_forced: bool = False
+        self, http: HttpClients, nodes: Nodes, own_writes: OwnWrites, api_key: str, timeout: float, *, is_forced: bool = False
     ) -> None:
         """`is_forced`: whether to repeat writes whose response was lost, although they may take effect twice."""
         self._http = http
@@ -67,10 +68,9 @@ class NodeRequester:
         # A response that has started cannot continue on another node.
         address = self._nodes.destination(False).address
         url = self._nodes.url("http", address, request.target)
+        http = await self._http.current()
         try:
-            async with self._http.stream(
-                request.method, url, params=request.query, headers=self._headers(), timeout=self._timeout
-            ) as response:
+            async with http.stream(request.method, url, params=request.query, headers=self._headers(), timeout=self._timeout) as response:
                 if response.status_code not in request.statuses:
                     raise _rejection(address, response, await response.aread())
                 async for piece in response.aiter_bytes():
@@ -88,10 +88,9 @@ class NodeRequester:
             headers["content-type"] = "application/json"
         timeout = httpx.Timeout(max(time_limit, 0.001), connect=min(CONNECT_TIMEOUT, max(time_limit, 0.001)))
         url = self._nodes.url("http", address, request.target)
+        http = await self._http.current()
         try:
-            response = await self._http.request(
-                request.method, url, params=request.query, headers=headers, content=content, timeout=timeout
-            )
+            response = await http.request(request.method, url, params=request.query, headers=headers, content=content, timeout=timeout)
         except NOT_SENT as error:
             raise unreachable(address, _text_of(error)) from error
         except httpx.TransportError as error:

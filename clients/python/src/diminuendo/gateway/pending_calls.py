@@ -2,12 +2,13 @@
 
 import asyncio
 import time
+import uuid
 from collections import deque
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from .._generated.gateway.calls import READS, MessageType
+from .._generated.gateway.calls import KEYED_MESSAGES, READS, MessageType
 from .._generated.gateway.limits import FRAME_BYTES, ROOM_DATA_BYTES, ROOM_META_BYTES, TRIGGERS_PER_WINDOW
 from .._json_text import json_text
 from ..errors import ClosedError, ConnectionLostError, DiminuendoError, GatewayError, QueueFullError, RequestTimeoutError
@@ -20,6 +21,8 @@ class _PendingCall:
     ref: str
     type: MessageType
     text: str
+    keyed_text: str | None
+    """The message with its `idempotencyKey`, if it takes one."""
     is_repeatable: bool
     is_of_connection: bool
     """Whether the caller sends it again itself on the next connection."""
@@ -28,6 +31,8 @@ class _PendingCall:
     answer: asyncio.Future[Any]
     timer: asyncio.TimerHandle
     is_sent: bool = False
+    may_have_arrived: bool = False
+    """Whether it was sent on a connection that was lost."""
 
 
 class PendingCalls:
@@ -52,6 +57,8 @@ class PendingCalls:
         self._last_ref = 0
         self._is_ending = False
         """Whether the gateway has announced that it closes the connection."""
+        self._takes_keys = False
+        """Whether the gateway of the last connection supports `idempotencyKey`."""
 
     @property
     def is_awaited(self) -> bool:
@@ -71,8 +78,8 @@ class PendingCalls:
     ) -> asyncio.Future[Any]:
         """Sends a message as soon as possible. Cancel the returned future to abandon the call.
 
-        - is_repeatable: Whether to resend the message if the connection is lost before the answer. By default, only messages
-          without side effects are resent.
+        - is_repeatable: Whether to resend the message if the connection is lost before the answer. By default, messages without
+          side effects are resent, and those with an `idempotencyKey`.
         - is_urgent: Whether to send the message before all waiting ones. It is exempt from the limit of waiting calls.
         - is_droppable: Whether to send the message at once or never. The result is None if it is dropped.
         - is_held: Returns whether the message must wait although there is a connection. Call `send_waiting` when that ends.
@@ -83,7 +90,11 @@ class PendingCalls:
         self._last_ref += 1
         ref = str(self._last_ref)
         text = json_text({**fields, "type": type, "ref": ref})
-        problem = self._rejection(type, fields, text, is_urgent or is_droppable)
+        keyed_text = None
+        if type in KEYED_MESSAGES and not _is_read(type, fields):
+            key = fields.get("idempotencyKey")
+            keyed_text = json_text({**fields, "type": type, "ref": ref, "idempotencyKey": str(uuid.uuid4()) if key is None else key})
+        problem = self._rejection(type, fields, keyed_text or text, is_urgent or is_droppable)
         if problem is not None:
             answer.set_exception(problem)
             return answer
@@ -91,6 +102,7 @@ class PendingCalls:
             ref,
             type,
             text,
+            keyed_text,
             _is_read(type, fields) if is_repeatable is None else is_repeatable,
             is_repeatable is False,
             is_held,
@@ -124,13 +136,17 @@ class PendingCalls:
         self._send = None
         self._is_ending = False
         self._cancel_pacing()
+        for call in self._calls.values():
+            call.may_have_arrived |= call.is_sent
+            call.is_sent = False
+        self._fail_unrepeatable()
+
+    def _fail_unrepeatable(self) -> None:
         for call in list(self._calls.values()):
-            if call.is_sent and not call.is_repeatable:
+            if call.may_have_arrived and not call.is_repeatable and not (self._takes_keys and call.keyed_text):
                 message = f"The connection was lost before {call.type} was answered. Whether it took effect is unknown."
                 self._fail(call, ConnectionLostError(message))
         self._waiting = deque(self._calls.values())
-        for call in self._waiting:
-            call.is_sent = False
 
     def fail(self, error: ClosedError) -> None:
         """Fails all calls."""
@@ -140,6 +156,9 @@ class PendingCalls:
 
     def receive(self, event: Mapping[str, Any]) -> None:
         """Settles the call that an event answers, if any."""
+        if event.get("type") == "welcome" and self._send is None:
+            self._takes_keys = event.get("idempotencyKeys") is True
+            self._fail_unrepeatable()
         if event.get("type") == "server_shutdown":
             self._is_ending = True
         ref = event.get("ref")
@@ -194,7 +213,7 @@ class PendingCalls:
                 return
             self._waiting.remove(call)
             call.is_sent = True
-            self._send(call.text)
+            self._send(call.keyed_text if self._takes_keys and call.keyed_text else call.text)
 
     def _send_or_drop(self, call: _PendingCall) -> None:
         is_held = call.is_held is not None and call.is_held()
@@ -210,7 +229,7 @@ class PendingCalls:
         call = self._calls.get(ref)
         if call is None:
             return
-        if call.is_sent:
+        if call.is_sent or call.may_have_arrived:
             message = f"{call.type} was not answered within {self._timeout:g} s. Whether it took effect is unknown."
         else:
             message = f"{call.type} could not be sent within {self._timeout:g} s."

@@ -8,7 +8,7 @@ import httpx
 
 from .._generated.gateway.operations import GatewayOperations
 from .._generated.gateway.types import AuditEntry, JournalEntry
-from .._http import http_client
+from .._http import HttpClients
 from .._reconnect import Backoff
 from .._token import TokenSource
 from .._url import http_url
@@ -49,8 +49,8 @@ class RestClient(GatewayOperations):
           doubles with each attempt; `math.inf` disables it. Silent event streams are then reopened as well, and so are those that
           receive nothing for that long after a change to their session.
         - retry: Delays between attempts.
-        - http: The httpx client to use, for example with proxies or certificates. The caller closes it. With `follow_redirects`, it
-          follows the redirects that keep the method, the endpoint and the query.
+        - http: The httpx client to use, for example with proxies or certificates. The caller closes it, and uses it in one event loop.
+          With `follow_redirects`, it follows the redirects that keep the method, the endpoint and the query.
         - on_retry: Called before a request is repeated or a stream is opened again. Without it, the client logs lasting failures.
         - on_progress: Called about every two seconds while a slow request, such as a commit, has not ended.
         - patience: Time for which `turns.run` waits for a gateway that is unreachable. Four times `request_timeout` by default.
@@ -59,8 +59,8 @@ class RestClient(GatewayOperations):
         """
         base = http_url(url)
         # Each stream needs its own connection, so that a limit would make further streams and all requests wait.
-        client = http or http_client(httpx.Limits(max_connections=None, max_keepalive_connections=20))
-        self._own = client if http is None else None
+        client = http or HttpClients(httpx.Limits(max_connections=None, max_keepalive_connections=20))
+        self._own = client if isinstance(client, HttpClients) else None
         self._requester = RestRequester(
             client, base, token, request_timeout, retry or Backoff(), probe_after, on_retry, on_progress, patience
         )
@@ -112,7 +112,7 @@ class RestClient(GatewayOperations):
     async def close(self) -> None:
         await self._requester.close()
         if self._own is not None:
-            await self._own.aclose()
+            await self._own.close()
 
     async def __aenter__(self) -> Self:
         return self

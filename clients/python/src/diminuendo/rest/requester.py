@@ -13,7 +13,7 @@ from weakref import WeakSet
 
 import httpx
 
-from .._http import USER_AGENT
+from .._http import USER_AGENT, HttpClients
 from .._outage import WARN_AFTER, FirstContact
 from .._reconnect import Backoff, backoff
 from .._redirects import repeats
@@ -50,7 +50,7 @@ class RestRequester:
 
     def __init__(
         self,
-        http: httpx.AsyncClient,
+        http: httpx.AsyncClient | HttpClients,
         url: str,
         token: TokenSource | None,
         timeout: float,
@@ -232,7 +232,7 @@ class RestRequester:
         timeout: httpx.Timeout | None = None,
     ) -> AsyncIterator[httpx.Response]:
         """Sends a request whose response is read in pieces."""
-        request = self._http.build_request(method, url, params=query, headers=headers, timeout=timeout or self._timeout)
+        request = (await self._client()).build_request(method, url, params=query, headers=headers, timeout=timeout or self._timeout)
         async with aclosing(await self._send(request, stream=True)) as response:
             yield response
 
@@ -272,7 +272,7 @@ class RestRequester:
         timeout = httpx.Timeout(
             None, connect=CONNECT_TIMEOUT, pool=CONNECT_TIMEOUT, read=None if math.isinf(time_limit) else time_limit + arrival
         )
-        built = self._http.build_request(
+        built = (await self._client()).build_request(
             request.method, self._url_of(request), params=request.query, headers=sent, content=content, files=files, timeout=timeout
         )
         # The limits of httpx apply to each piece, not to the whole response.
@@ -284,24 +284,28 @@ class RestRequester:
 
     async def _send(self, request: httpx.Request, *, stream: bool) -> httpx.Response:
         """Sends a request. If the httpx client follows redirects, follows only those that repeat the request."""
+        http = await self._client()
         # The caller's httpx client may have its own name.
         if request.headers.get("user-agent", "").startswith("python-httpx/"):
             request.headers["user-agent"] = USER_AGENT
         expected = preferred_wait(request.headers.get(PREFER, "")) + int(request.headers.get("content-length", 0)) / SLOWEST_UPLINK
         warning = asyncio.get_running_loop().call_later(expected + WARN_AFTER, self.first_contact.warn, "Nothing was received.")
         try:
-            response = await self._http.send(request, stream=stream, follow_redirects=False)
+            response = await http.send(request, stream=stream, follow_redirects=False)
         finally:
             warning.cancel()
         self.first_contact.is_quiet |= response.status_code < httpx.codes.BAD_GATEWAY
-        for _ in range(self._http.max_redirects if self._http.follow_redirects else 0):
+        for _ in range(http.max_redirects if http.follow_redirects else 0):
             redirected = response.next_request
             if redirected is None or not repeats(request, redirected, self._url):
                 break
             await response.aclose()
             # httpx has kept the credentials if the origin may receive them.
-            response = await self._http.send(redirected, stream=stream, auth=httpx.Auth(), follow_redirects=False)
+            response = await http.send(redirected, stream=stream, auth=httpx.Auth(), follow_redirects=False)
         return response
+
+    async def _client(self) -> httpx.AsyncClient:
+        return await self._http.current() if isinstance(self._http, HttpClients) else self._http
 
     def _url_of(self, request: Request) -> str:
         return f"{self._url}{request.target}"

@@ -50,6 +50,6 @@ public final class AgentMcpServersService {
    * <p><code>DELETE /api/v1/agents/{agentType}/mcp-servers/{name}</code>. Requires {@code config:manage}.
    */
   public void delete(String agentType, String name, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/agents/{agentType}/mcp-servers/{name}", Call.Mode.PLAIN, options, 204).path("agentType", agentType).path("name", name));
+    caller.perform(new Call("DELETE", "/api/v1/agents/{agentType}/mcp-servers/{name}", Call.Mode.KEYED, options, 204).path("agentType", agentType).path("name", name));
   }
 }

@@ -52,6 +52,6 @@ public final class AgentProgramsService {
    * <p><code>POST /api/v1/agent-programs/{programId}/install</code>.
    */
   public ProgramInstallation install(String programId, AgentProgramVersion body, CallOption... options) {
-    return caller.fetch(ProgramInstallation.class, new Call("POST", "/api/v1/agent-programs/{programId}/install", Call.Mode.PLAIN, options, 202).path("programId", programId).json(body));
+    return caller.fetch(ProgramInstallation.class, new Call("POST", "/api/v1/agent-programs/{programId}/install", Call.Mode.KEYED, options, 202).path("programId", programId).json(body));
   }
 }

@@ -80,6 +80,6 @@ public final class AgentsService {
    * <p><code>DELETE /api/v1/agents/{agentType}</code>. Requires {@code credential:manage}.
    */
   public void delete(String agentType, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/agents/{agentType}", Call.Mode.PLAIN, options, 204).path("agentType", agentType));
+    caller.perform(new Call("DELETE", "/api/v1/agents/{agentType}", Call.Mode.KEYED, options, 204).path("agentType", agentType));
   }
 }

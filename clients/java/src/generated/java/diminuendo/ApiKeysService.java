@@ -60,7 +60,7 @@ public final class ApiKeysService {
    * <p><code>PATCH /api/v1/api-keys/{apiKeyId}</code>. Requires {@code config:write}.
    */
   public ApiKey update(String apiKeyId, ApiKeyPatch body, CallOption... options) {
-    return caller.fetch(ApiKey.class, new Call("PATCH", "/api/v1/api-keys/{apiKeyId}", Call.Mode.PLAIN, options, 200).path("apiKeyId", apiKeyId).json(body));
+    return caller.fetch(ApiKey.class, new Call("PATCH", "/api/v1/api-keys/{apiKeyId}", Call.Mode.KEYED, options, 200).path("apiKeyId", apiKeyId).json(body));
   }
 
   /**
@@ -68,7 +68,7 @@ public final class ApiKeysService {
    * <p><code>DELETE /api/v1/api-keys/{apiKeyId}</code>. Requires {@code config:write}.
    */
   public void delete(String apiKeyId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/api-keys/{apiKeyId}", Call.Mode.PLAIN, options, 204).path("apiKeyId", apiKeyId));
+    caller.perform(new Call("DELETE", "/api/v1/api-keys/{apiKeyId}", Call.Mode.KEYED, options, 204).path("apiKeyId", apiKeyId));
   }
 
   /**

@@ -50,7 +50,7 @@ public final class AutomationsService {
    * <p>{@code POST /api/v1/automations/preview}. Requires {@code automation:read}.
    */
   public PlannedRuns preview(TriggerPreview body, CallOption... options) {
-    return caller.fetch(PlannedRuns.class, new Call("POST", "/api/v1/automations/preview", Call.Mode.PLAIN, options, 200).json(body));
+    return caller.fetch(PlannedRuns.class, new Call("POST", "/api/v1/automations/preview", Call.Mode.KEYED, options, 200).json(body));
   }
 
   /**
@@ -74,7 +74,7 @@ public final class AutomationsService {
    * <p><code>DELETE /api/v1/automations/{automationId}</code>. Requires {@code automation:write}.
    */
   public void delete(String automationId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/automations/{automationId}", Call.Mode.PLAIN, options, 204).path("automationId", automationId));
+    caller.perform(new Call("DELETE", "/api/v1/automations/{automationId}", Call.Mode.KEYED, options, 204).path("automationId", automationId));
   }
 
   /**

@@ -140,6 +140,6 @@ public final class BillingService {
    * <p>{@code PUT /api/v1/billing/budget}. Requires {@code billing:write}.
    */
   public TenantBudget writeBudget(Budget body, CallOption... options) {
-    return caller.fetch(TenantBudget.class, new Call("PUT", "/api/v1/billing/budget", Call.Mode.PLAIN, options, 200).json(body));
+    return caller.fetch(TenantBudget.class, new Call("PUT", "/api/v1/billing/budget", Call.Mode.KEYED, options, 200).json(body));
   }
 }

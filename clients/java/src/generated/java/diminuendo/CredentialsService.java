@@ -66,6 +66,6 @@ public final class CredentialsService {
    * <p><code>DELETE /api/v1/credentials/{name}</code>. Requires {@code credential:manage}.
    */
   public void delete(String name, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/credentials/{name}", Call.Mode.PLAIN, options, 204).path("name", name));
+    caller.perform(new Call("DELETE", "/api/v1/credentials/{name}", Call.Mode.KEYED, options, 204).path("name", name));
   }
 }

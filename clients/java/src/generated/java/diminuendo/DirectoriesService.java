@@ -34,7 +34,7 @@ public final class DirectoriesService {
    * <p><code>PUT /api/v1/sign-in-providers/{name}/directory</code>. Requires {@code tenant:admin}.
    */
   public ProviderDirectory write(String name, DirectoryRules body, CallOption... options) {
-    return caller.fetch(ProviderDirectory.class, new Call("PUT", "/api/v1/sign-in-providers/{name}/directory", Call.Mode.PLAIN, options, 200).path("name", name).json(body));
+    return caller.fetch(ProviderDirectory.class, new Call("PUT", "/api/v1/sign-in-providers/{name}/directory", Call.Mode.KEYED, options, 200).path("name", name).json(body));
   }
 
   /**
@@ -62,6 +62,6 @@ public final class DirectoriesService {
    * <p><code>DELETE /api/v1/sign-in-providers/{name}/scim-token</code>. Requires {@code tenant:admin}.
    */
   public void deleteToken(String name, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/sign-in-providers/{name}/scim-token", Call.Mode.PLAIN, options, 204).path("name", name));
+    caller.perform(new Call("DELETE", "/api/v1/sign-in-providers/{name}/scim-token", Call.Mode.KEYED, options, 204).path("name", name));
   }
 }

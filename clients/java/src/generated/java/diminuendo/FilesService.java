@@ -105,7 +105,7 @@ public final class FilesService {
    * <p><code>DELETE /api/v1/files/{fileId}</code>. Requires {@code file:write}.
    */
   public void delete(String fileId, FilesDeleteParams params, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/files/{fileId}", Call.Mode.PLAIN, options, 204).path("fileId", fileId).query("permanent", params.permanent()));
+    caller.perform(new Call("DELETE", "/api/v1/files/{fileId}", Call.Mode.KEYED, options, 204).path("fileId", fileId).query("permanent", params.permanent()));
   }
 
   /**
@@ -115,7 +115,7 @@ public final class FilesService {
    * <p><code>DELETE /api/v1/files/{fileId}</code>. Requires {@code file:write}.
    */
   public void delete(String fileId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/files/{fileId}", Call.Mode.PLAIN, options, 204).path("fileId", fileId));
+    caller.perform(new Call("DELETE", "/api/v1/files/{fileId}", Call.Mode.KEYED, options, 204).path("fileId", fileId));
   }
 
   /**

@@ -24,7 +24,7 @@ public final class FlagsService {
    * <p>{@code PUT /api/v1/flags}.
    */
   public FlagSet write(FlagSet body, CallOption... options) {
-    return caller.fetch(FlagSet.class, new Call("PUT", "/api/v1/flags", Call.Mode.PLAIN, options, 200).json(body));
+    return caller.fetch(FlagSet.class, new Call("PUT", "/api/v1/flags", Call.Mode.KEYED, options, 200).json(body));
   }
 
   /**

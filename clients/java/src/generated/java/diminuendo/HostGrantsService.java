@@ -41,6 +41,6 @@ public final class HostGrantsService {
    * <p><code>DELETE /api/v1/host-grants/{grantId}</code>. Requires {@code integration:manage}.
    */
   public void delete(String grantId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/host-grants/{grantId}", Call.Mode.PLAIN, options, 204).path("grantId", grantId));
+    caller.perform(new Call("DELETE", "/api/v1/host-grants/{grantId}", Call.Mode.KEYED, options, 204).path("grantId", grantId));
   }
 }

@@ -86,6 +86,6 @@ public final class IntegrationsService {
    * <p><code>DELETE /api/v1/integrations/{integration}</code>. Requires {@code integration:manage}.
    */
   public void delete(String integration, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/integrations/{integration}", Call.Mode.PLAIN, options, 204).path("integration", integration));
+    caller.perform(new Call("DELETE", "/api/v1/integrations/{integration}", Call.Mode.KEYED, options, 204).path("integration", integration));
   }
 }

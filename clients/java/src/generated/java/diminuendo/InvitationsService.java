@@ -50,7 +50,7 @@ public final class InvitationsService {
    * <p><code>DELETE /api/v1/invitations/{invitationId}</code>. Requires {@code member:write}.
    */
   public void delete(String invitationId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/invitations/{invitationId}", Call.Mode.PLAIN, options, 204).path("invitationId", invitationId));
+    caller.perform(new Call("DELETE", "/api/v1/invitations/{invitationId}", Call.Mode.KEYED, options, 204).path("invitationId", invitationId));
   }
 
   /**

@@ -16,6 +16,6 @@ public final class LimitChoicesService {
    * <p><code>PUT /api/v1/agents/{agentType}/limit-choice</code>. Requires {@code session:write} and {@code session:create}.
    */
   public LimitChoice write(String agentType, LimitChoice body, CallOption... options) {
-    return caller.fetch(LimitChoice.class, new Call("PUT", "/api/v1/agents/{agentType}/limit-choice", Call.Mode.PLAIN, options, 200).path("agentType", agentType).json(body));
+    return caller.fetch(LimitChoice.class, new Call("PUT", "/api/v1/agents/{agentType}/limit-choice", Call.Mode.KEYED, options, 200).path("agentType", agentType).json(body));
   }
 }

@@ -61,6 +61,6 @@ public final class McpConnectionsService {
    * <p><code>DELETE /api/v1/me/mcp-connections/{name}</code>. Requires {@code session:read}.
    */
   public void delete(String name, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/me/mcp-connections/{name}", Call.Mode.PLAIN, options, 204).path("name", name));
+    caller.perform(new Call("DELETE", "/api/v1/me/mcp-connections/{name}", Call.Mode.KEYED, options, 204).path("name", name));
   }
 }

@@ -58,6 +58,6 @@ public final class McpServersService {
    * <p><code>DELETE /api/v1/mcp-servers/{name}</code>. Requires {@code credential:manage}.
    */
   public void delete(String name, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/mcp-servers/{name}", Call.Mode.PLAIN, options, 204).path("name", name));
+    caller.perform(new Call("DELETE", "/api/v1/mcp-servers/{name}", Call.Mode.KEYED, options, 204).path("name", name));
   }
 }

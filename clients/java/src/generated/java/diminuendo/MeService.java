@@ -34,7 +34,7 @@ public final class MeService {
    * <p>{@code PATCH /api/v1/me/preferences}. Requires {@code config:write}.
    */
   public Preferences updatePreferences(PreferencesPatch body, CallOption... options) {
-    return caller.fetch(Preferences.class, new Call("PATCH", "/api/v1/me/preferences", Call.Mode.PLAIN, options, 200).json(body));
+    return caller.fetch(Preferences.class, new Call("PATCH", "/api/v1/me/preferences", Call.Mode.KEYED, options, 200).json(body));
   }
 
   /**
@@ -84,6 +84,6 @@ public final class MeService {
    * <p><code>DELETE /api/v1/me/devices/{deviceId}</code>. Requires {@code config:write}.
    */
   public void deleteDevice(String deviceId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/me/devices/{deviceId}", Call.Mode.PLAIN, options, 204).path("deviceId", deviceId));
+    caller.perform(new Call("DELETE", "/api/v1/me/devices/{deviceId}", Call.Mode.KEYED, options, 204).path("deviceId", deviceId));
   }
 }

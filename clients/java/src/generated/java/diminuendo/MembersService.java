@@ -41,7 +41,7 @@ public final class MembersService {
    * <p>{@code POST /api/v1/members}. Requires {@code member:write}.
    */
   public Member create(NewMember body, CallOption... options) {
-    return caller.fetch(Member.class, new Call("POST", "/api/v1/members", Call.Mode.PLAIN, options, 201).json(body));
+    return caller.fetch(Member.class, new Call("POST", "/api/v1/members", Call.Mode.KEYED, options, 201).json(body));
   }
 
   /**
@@ -57,7 +57,7 @@ public final class MembersService {
    * <p><code>PATCH /api/v1/members/{userId}</code>. Requires {@code member:write}.
    */
   public Member update(String userId, MemberPatch body, CallOption... options) {
-    return caller.fetch(Member.class, new Call("PATCH", "/api/v1/members/{userId}", Call.Mode.PLAIN, options, 200).path("userId", userId).json(body));
+    return caller.fetch(Member.class, new Call("PATCH", "/api/v1/members/{userId}", Call.Mode.KEYED, options, 200).path("userId", userId).json(body));
   }
 
   /**
@@ -109,7 +109,7 @@ public final class MembersService {
    * <p><code>DELETE /api/v1/members/{userId}</code>. Requires {@code member:delete}.
    */
   public void delete(String userId, MembersDeleteParams params, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/members/{userId}", Call.Mode.PLAIN, options, 204).path("userId", userId).query("successor", params.successor()));
+    caller.perform(new Call("DELETE", "/api/v1/members/{userId}", Call.Mode.KEYED, options, 204).path("userId", userId).query("successor", params.successor()));
   }
 
   /**
@@ -135,7 +135,7 @@ public final class MembersService {
    * <p><code>DELETE /api/v1/members/{userId}</code>. Requires {@code member:delete}.
    */
   public void delete(String userId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/members/{userId}", Call.Mode.PLAIN, options, 204).path("userId", userId));
+    caller.perform(new Call("DELETE", "/api/v1/members/{userId}", Call.Mode.KEYED, options, 204).path("userId", userId));
   }
 
   /**
@@ -147,6 +147,6 @@ public final class MembersService {
    * <p><code>DELETE /api/v1/members/{userId}/account</code>. Requires {@code member:delete}.
    */
   public void erase(String userId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/members/{userId}/account", Call.Mode.PLAIN, options, 204).path("userId", userId));
+    caller.perform(new Call("DELETE", "/api/v1/members/{userId}/account", Call.Mode.KEYED, options, 204).path("userId", userId));
   }
 }

@@ -57,6 +57,6 @@ public final class PairedDevicesService {
    * <p><code>DELETE /api/v1/paired-devices/{pairedDeviceId}</code>.
    */
   public void delete(String pairedDeviceId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/paired-devices/{pairedDeviceId}", Call.Mode.PLAIN, options, 204).path("pairedDeviceId", pairedDeviceId));
+    caller.perform(new Call("DELETE", "/api/v1/paired-devices/{pairedDeviceId}", Call.Mode.KEYED, options, 204).path("pairedDeviceId", pairedDeviceId));
   }
 }

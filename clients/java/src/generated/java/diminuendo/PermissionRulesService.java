@@ -41,6 +41,6 @@ public final class PermissionRulesService {
    * <p><code>DELETE /api/v1/me/permission-rules/{ruleId}</code>. Requires {@code session:read}.
    */
   public void delete(String ruleId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/me/permission-rules/{ruleId}", Call.Mode.PLAIN, options, 204).path("ruleId", ruleId));
+    caller.perform(new Call("DELETE", "/api/v1/me/permission-rules/{ruleId}", Call.Mode.KEYED, options, 204).path("ruleId", ruleId));
   }
 }

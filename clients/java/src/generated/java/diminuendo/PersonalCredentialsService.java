@@ -58,6 +58,6 @@ public final class PersonalCredentialsService {
    * <p><code>DELETE /api/v1/me/credentials/{name}</code>. Requires {@code session:read}.
    */
   public void delete(String name, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/me/credentials/{name}", Call.Mode.PLAIN, options, 204).path("name", name));
+    caller.perform(new Call("DELETE", "/api/v1/me/credentials/{name}", Call.Mode.KEYED, options, 204).path("name", name));
   }
 }

@@ -41,6 +41,6 @@ public final class PersonalSignedInAgentsService {
    * <p><code>DELETE /api/v1/me/signed-in-agents/{agentType}</code>. Requires {@code session:read}.
    */
   public void delete(String agentType, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/me/signed-in-agents/{agentType}", Call.Mode.PLAIN, options, 204).path("agentType", agentType));
+    caller.perform(new Call("DELETE", "/api/v1/me/signed-in-agents/{agentType}", Call.Mode.KEYED, options, 204).path("agentType", agentType));
   }
 }

@@ -32,6 +32,6 @@ public final class PreparedSessionService {
    * <p>{@code DELETE /api/v1/prepared-session}. Requires {@code session:create}.
    */
   public void discard(CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/prepared-session", Call.Mode.PLAIN, options, 204));
+    caller.perform(new Call("DELETE", "/api/v1/prepared-session", Call.Mode.KEYED, options, 204));
   }
 }

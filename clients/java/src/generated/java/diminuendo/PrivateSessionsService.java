@@ -43,6 +43,6 @@ public final class PrivateSessionsService {
    * <p><code>POST /api/v1/private-sessions/{privateSessionId}/open</code>. Requires {@code session:manage} and {@code session:read}.
    */
   public Session open(String privateSessionId, CallOption... options) {
-    return caller.fetch(Session.class, new Call("POST", "/api/v1/private-sessions/{privateSessionId}/open", Call.Mode.PLAIN, options, 200).path("privateSessionId", privateSessionId));
+    return caller.fetch(Session.class, new Call("POST", "/api/v1/private-sessions/{privateSessionId}/open", Call.Mode.KEYED, options, 200).path("privateSessionId", privateSessionId));
   }
 }

@@ -57,7 +57,7 @@ public final class ProjectsService {
    * <p><code>PATCH /api/v1/projects/{projectId}</code>. Requires {@code project:write}.
    */
   public Project update(String projectId, ProjectPatch body, CallOption... options) {
-    return caller.fetch(Project.class, new Call("PATCH", "/api/v1/projects/{projectId}", Call.Mode.PLAIN, options, 200).path("projectId", projectId).json(body));
+    return caller.fetch(Project.class, new Call("PATCH", "/api/v1/projects/{projectId}", Call.Mode.KEYED, options, 200).path("projectId", projectId).json(body));
   }
 
   /**
@@ -66,6 +66,6 @@ public final class ProjectsService {
    * <p><code>DELETE /api/v1/projects/{projectId}</code>. Requires {@code project:manage}.
    */
   public void delete(String projectId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/projects/{projectId}", Call.Mode.PLAIN, options, 204).path("projectId", projectId));
+    caller.perform(new Call("DELETE", "/api/v1/projects/{projectId}", Call.Mode.KEYED, options, 204).path("projectId", projectId));
   }
 }

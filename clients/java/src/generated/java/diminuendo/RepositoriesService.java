@@ -62,7 +62,7 @@ public final class RepositoriesService {
    * <p><code>PATCH /api/v1/repositories/{repositoryId}</code>. Requires {@code integration:manage}.
    */
   public Repository update(String repositoryId, RepositoryPatch body, CallOption... options) {
-    return caller.fetch(Repository.class, new Call("PATCH", "/api/v1/repositories/{repositoryId}", Call.Mode.PLAIN, options, 200).path("repositoryId", repositoryId).json(body));
+    return caller.fetch(Repository.class, new Call("PATCH", "/api/v1/repositories/{repositoryId}", Call.Mode.KEYED, options, 200).path("repositoryId", repositoryId).json(body));
   }
 
   /**
@@ -72,7 +72,7 @@ public final class RepositoriesService {
    * <p><code>DELETE /api/v1/repositories/{repositoryId}</code>. Requires {@code integration:manage}.
    */
   public void delete(String repositoryId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/repositories/{repositoryId}", Call.Mode.PLAIN, options, 204).path("repositoryId", repositoryId));
+    caller.perform(new Call("DELETE", "/api/v1/repositories/{repositoryId}", Call.Mode.KEYED, options, 204).path("repositoryId", repositoryId));
   }
 
   /**

@@ -36,6 +36,6 @@ public final class RepositorySetupsService {
    * <p><code>POST /api/v1/repositories/{repositoryId}/setup/file</code>. Requires {@code integration:manage}.
    */
   public SetupFile store(String repositoryId, CallOption... options) {
-    return caller.fetch(SetupFile.class, new Call("POST", "/api/v1/repositories/{repositoryId}/setup/file", Call.Mode.PLAIN, options, 200).path("repositoryId", repositoryId));
+    return caller.fetch(SetupFile.class, new Call("POST", "/api/v1/repositories/{repositoryId}/setup/file", Call.Mode.KEYED, options, 200).path("repositoryId", repositoryId));
   }
 }

@@ -15,7 +15,7 @@ public final class RetentionService {
    * <p>{@code POST /api/v1/retention/preview}. Requires {@code config:manage} and {@code session:read}.
    */
   public RetentionPreview preview(RetentionPreviewRequest body, CallOption... options) {
-    return caller.fetch(RetentionPreview.class, new Call("POST", "/api/v1/retention/preview", Call.Mode.PLAIN, options, 200).json(body));
+    return caller.fetch(RetentionPreview.class, new Call("POST", "/api/v1/retention/preview", Call.Mode.KEYED, options, 200).json(body));
   }
 
   /**
@@ -23,6 +23,6 @@ public final class RetentionService {
    * <p><code>POST /api/v1/automations/{automationId}/retention/preview</code>. Requires {@code automation:read} and {@code session:read}.
    */
   public RetentionPreview previewAutomation(String automationId, RetentionPreviewRequest body, CallOption... options) {
-    return caller.fetch(RetentionPreview.class, new Call("POST", "/api/v1/automations/{automationId}/retention/preview", Call.Mode.PLAIN, options, 200).path("automationId", automationId).json(body));
+    return caller.fetch(RetentionPreview.class, new Call("POST", "/api/v1/automations/{automationId}/retention/preview", Call.Mode.KEYED, options, 200).path("automationId", automationId).json(body));
   }
 }

@@ -51,7 +51,7 @@ public final class RolesService {
    * <p><code>PUT /api/v1/roles/{name}</code>. Requires {@code member:write}.
    */
   public RoleDefinition write(String name, NewRole body, CallOption... options) {
-    return caller.fetch(RoleDefinition.class, new Call("PUT", "/api/v1/roles/{name}", Call.Mode.PLAIN, options, 200, 201).path("name", name).json(body));
+    return caller.fetch(RoleDefinition.class, new Call("PUT", "/api/v1/roles/{name}", Call.Mode.KEYED, options, 200, 201).path("name", name).json(body));
   }
 
   /**
@@ -59,6 +59,6 @@ public final class RolesService {
    * <p><code>DELETE /api/v1/roles/{name}</code>. Requires {@code member:write}.
    */
   public void delete(String name, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/roles/{name}", Call.Mode.PLAIN, options, 204).path("name", name));
+    caller.perform(new Call("DELETE", "/api/v1/roles/{name}", Call.Mode.KEYED, options, 204).path("name", name));
   }
 }

@@ -32,6 +32,6 @@ public final class RoomTokensService {
    * <p>{@code POST /api/v1/room-tokens/revoke}. Requires {@code room:manage}.
    */
   public void revoke(RoomTokenRevocation body, CallOption... options) {
-    caller.perform(new Call("POST", "/api/v1/room-tokens/revoke", Call.Mode.PLAIN, options, 204).json(body));
+    caller.perform(new Call("POST", "/api/v1/room-tokens/revoke", Call.Mode.KEYED, options, 204).json(body));
   }
 }

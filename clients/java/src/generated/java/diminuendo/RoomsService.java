@@ -70,7 +70,7 @@ public final class RoomsService {
    * <p><code>PATCH /api/v1/rooms/{roomId}</code>. Requires {@code room:create}.
    */
   public Room update(String roomId, RoomPatch body, CallOption... options) {
-    return caller.fetch(Room.class, new Call("PATCH", "/api/v1/rooms/{roomId}", Call.Mode.PLAIN, options, 200).path("roomId", roomId).json(body));
+    return caller.fetch(Room.class, new Call("PATCH", "/api/v1/rooms/{roomId}", Call.Mode.KEYED, options, 200).path("roomId", roomId).json(body));
   }
 
   /**
@@ -79,7 +79,7 @@ public final class RoomsService {
    * <p><code>DELETE /api/v1/rooms/{roomId}</code>. Requires {@code room:create}.
    */
   public void delete(String roomId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/rooms/{roomId}", Call.Mode.PLAIN, options, 204).path("roomId", roomId));
+    caller.perform(new Call("DELETE", "/api/v1/rooms/{roomId}", Call.Mode.KEYED, options, 204).path("roomId", roomId));
   }
 
   /**
@@ -89,7 +89,7 @@ public final class RoomsService {
    * <p><code>PUT /api/v1/rooms/{roomId}/members/{userId}</code>. Requires {@code room:create}.
    */
   public Room invite(String roomId, String userId, CallOption... options) {
-    return caller.fetch(Room.class, new Call("PUT", "/api/v1/rooms/{roomId}/members/{userId}", Call.Mode.PLAIN, options, 200).path("roomId", roomId).path("userId", userId));
+    return caller.fetch(Room.class, new Call("PUT", "/api/v1/rooms/{roomId}/members/{userId}", Call.Mode.KEYED, options, 200).path("roomId", roomId).path("userId", userId));
   }
 
   /**
@@ -98,7 +98,7 @@ public final class RoomsService {
    * <p><code>DELETE /api/v1/rooms/{roomId}/members/{userId}</code>. Requires {@code room:read}.
    */
   public void uninvite(String roomId, String userId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/rooms/{roomId}/members/{userId}", Call.Mode.PLAIN, options, 204).path("roomId", roomId).path("userId", userId));
+    caller.perform(new Call("DELETE", "/api/v1/rooms/{roomId}/members/{userId}", Call.Mode.KEYED, options, 204).path("roomId", roomId).path("userId", userId));
   }
 
   /**

@@ -21,6 +21,6 @@ public final class SessionBranchNamesService {
    * <p><code>PUT /api/v1/sessions/{sessionId}/branch/name</code>. Requires {@code session:write}.
    */
   public BranchName rename(String sessionId, BranchName body, CallOption... options) {
-    return caller.fetch(BranchName.class, new Call("PUT", "/api/v1/sessions/{sessionId}/branch/name", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).json(body));
+    return caller.fetch(BranchName.class, new Call("PUT", "/api/v1/sessions/{sessionId}/branch/name", Call.Mode.KEYED, options, 200).path("sessionId", sessionId).json(body));
   }
 }

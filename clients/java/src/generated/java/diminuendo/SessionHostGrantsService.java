@@ -33,7 +33,7 @@ public final class SessionHostGrantsService {
    * <p><code>POST /api/v1/sessions/{sessionId}/host-grants</code>. Requires {@code session:write} and {@code host:grant}.
    */
   public HostGrant create(String sessionId, NewHostGrant body, CallOption... options) {
-    return caller.fetch(HostGrant.class, new Call("POST", "/api/v1/sessions/{sessionId}/host-grants", Call.Mode.PLAIN, options, 201).path("sessionId", sessionId).json(body));
+    return caller.fetch(HostGrant.class, new Call("POST", "/api/v1/sessions/{sessionId}/host-grants", Call.Mode.KEYED, options, 201).path("sessionId", sessionId).json(body));
   }
 
   /**
@@ -41,6 +41,6 @@ public final class SessionHostGrantsService {
    * <p><code>DELETE /api/v1/sessions/{sessionId}/host-grants/{grantId}</code>. Requires {@code session:write}.
    */
   public void delete(String sessionId, String grantId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/sessions/{sessionId}/host-grants/{grantId}", Call.Mode.PLAIN, options, 204).path("sessionId", sessionId).path("grantId", grantId));
+    caller.perform(new Call("DELETE", "/api/v1/sessions/{sessionId}/host-grants/{grantId}", Call.Mode.KEYED, options, 204).path("sessionId", sessionId).path("grantId", grantId));
   }
 }

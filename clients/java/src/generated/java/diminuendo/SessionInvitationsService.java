@@ -17,7 +17,7 @@ public final class SessionInvitationsService {
    * <p><code>PUT /api/v1/sessions/{sessionId}/members/{userId}</code>. Requires {@code session:write}.
    */
   public Session invite(String sessionId, String userId, CallOption... options) {
-    return caller.fetch(Session.class, new Call("PUT", "/api/v1/sessions/{sessionId}/members/{userId}", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).path("userId", userId));
+    return caller.fetch(Session.class, new Call("PUT", "/api/v1/sessions/{sessionId}/members/{userId}", Call.Mode.KEYED, options, 200).path("sessionId", sessionId).path("userId", userId));
   }
 
   /**
@@ -26,6 +26,6 @@ public final class SessionInvitationsService {
    * <p><code>DELETE /api/v1/sessions/{sessionId}/members/{userId}</code>. Requires {@code session:read}.
    */
   public void uninvite(String sessionId, String userId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/sessions/{sessionId}/members/{userId}", Call.Mode.PLAIN, options, 204).path("sessionId", sessionId).path("userId", userId));
+    caller.perform(new Call("DELETE", "/api/v1/sessions/{sessionId}/members/{userId}", Call.Mode.KEYED, options, 204).path("sessionId", sessionId).path("userId", userId));
   }
 }

@@ -50,6 +50,6 @@ public final class SessionMcpServersService {
    * <p><code>DELETE /api/v1/sessions/{sessionId}/mcp-servers/{name}</code>. Requires {@code session:write}.
    */
   public void delete(String sessionId, String name, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/sessions/{sessionId}/mcp-servers/{name}", Call.Mode.PLAIN, options, 204).path("sessionId", sessionId).path("name", name));
+    caller.perform(new Call("DELETE", "/api/v1/sessions/{sessionId}/mcp-servers/{name}", Call.Mode.KEYED, options, 204).path("sessionId", sessionId).path("name", name));
   }
 }

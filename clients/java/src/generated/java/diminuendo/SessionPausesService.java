@@ -16,7 +16,7 @@ public final class SessionPausesService {
    * <p><code>POST /api/v1/sessions/{sessionId}/pause/resume</code>. Requires {@code session:write}.
    */
   public void resume(String sessionId, PauseEnd body, CallOption... options) {
-    caller.perform(new Call("POST", "/api/v1/sessions/{sessionId}/pause/resume", Call.Mode.PLAIN, options, 204).path("sessionId", sessionId).json(body));
+    caller.perform(new Call("POST", "/api/v1/sessions/{sessionId}/pause/resume", Call.Mode.KEYED, options, 204).path("sessionId", sessionId).json(body));
   }
 
   /**
@@ -25,6 +25,6 @@ public final class SessionPausesService {
    * <p><code>POST /api/v1/sessions/{sessionId}/pause/stop</code>. Requires {@code session:write}.
    */
   public void stop(String sessionId, CallOption... options) {
-    caller.perform(new Call("POST", "/api/v1/sessions/{sessionId}/pause/stop", Call.Mode.PLAIN, options, 204).path("sessionId", sessionId));
+    caller.perform(new Call("POST", "/api/v1/sessions/{sessionId}/pause/stop", Call.Mode.KEYED, options, 204).path("sessionId", sessionId));
   }
 }

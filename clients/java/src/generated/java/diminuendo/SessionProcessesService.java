@@ -37,6 +37,6 @@ public final class SessionProcessesService {
    * <p><code>DELETE /api/v1/sessions/{sessionId}/processes/{processId}</code>. Requires {@code session:write}.
    */
   public void delete(String sessionId, String processId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/sessions/{sessionId}/processes/{processId}", Call.Mode.PLAIN, options, 204).path("sessionId", sessionId).path("processId", processId));
+    caller.perform(new Call("DELETE", "/api/v1/sessions/{sessionId}/processes/{processId}", Call.Mode.KEYED, options, 204).path("sessionId", sessionId).path("processId", processId));
   }
 }

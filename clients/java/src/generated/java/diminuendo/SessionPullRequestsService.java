@@ -91,7 +91,7 @@ public final class SessionPullRequestsService {
    * <p><code>DELETE /api/v1/sessions/{sessionId}/pull-request/auto-merge</code>. Requires {@code session:write} and {@code credential:manage}.
    */
   public SessionPullRequest cancelAutoMerge(String sessionId, CallOption... options) {
-    return caller.fetch(SessionPullRequest.class, new Call("DELETE", "/api/v1/sessions/{sessionId}/pull-request/auto-merge", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
+    return caller.fetch(SessionPullRequest.class, new Call("DELETE", "/api/v1/sessions/{sessionId}/pull-request/auto-merge", Call.Mode.KEYED, options, 200).path("sessionId", sessionId));
   }
 
   /**
@@ -130,6 +130,6 @@ public final class SessionPullRequestsService {
    * <p><code>DELETE /api/v1/sessions/{sessionId}/pull-request/branch</code>. Requires {@code session:write}.
    */
   public SessionPullRequest deleteBranch(String sessionId, CallOption... options) {
-    return caller.fetch(SessionPullRequest.class, new Call("DELETE", "/api/v1/sessions/{sessionId}/pull-request/branch", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
+    return caller.fetch(SessionPullRequest.class, new Call("DELETE", "/api/v1/sessions/{sessionId}/pull-request/branch", Call.Mode.KEYED, options, 200).path("sessionId", sessionId));
   }
 }

@@ -23,7 +23,7 @@ public final class SessionQueueService {
    * <p><code>PATCH /api/v1/sessions/{sessionId}/queue/{turnId}</code>. Requires {@code session:write}.
    */
   public TurnReceipt update(String sessionId, String turnId, QueuedTurnPatch body, CallOption... options) {
-    return caller.fetch(TurnReceipt.class, new Call("PATCH", "/api/v1/sessions/{sessionId}/queue/{turnId}", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).path("turnId", turnId).json(body));
+    return caller.fetch(TurnReceipt.class, new Call("PATCH", "/api/v1/sessions/{sessionId}/queue/{turnId}", Call.Mode.KEYED, options, 200).path("sessionId", sessionId).path("turnId", turnId).json(body));
   }
 
   /**
@@ -31,6 +31,6 @@ public final class SessionQueueService {
    * <p><code>DELETE /api/v1/sessions/{sessionId}/queue/{turnId}</code>. Requires {@code session:write}.
    */
   public void withdraw(String sessionId, String turnId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/sessions/{sessionId}/queue/{turnId}", Call.Mode.PLAIN, options, 204).path("sessionId", sessionId).path("turnId", turnId));
+    caller.perform(new Call("DELETE", "/api/v1/sessions/{sessionId}/queue/{turnId}", Call.Mode.KEYED, options, 204).path("sessionId", sessionId).path("turnId", turnId));
   }
 }

@@ -24,6 +24,6 @@ public final class SessionSettingsService {
    * <p><code>PATCH /api/v1/sessions/{sessionId}/settings</code>. Requires {@code session:write}.
    */
   public AgentSettings update(String sessionId, AgentSettingsPatch body, CallOption... options) {
-    return caller.fetch(AgentSettings.class, new Call("PATCH", "/api/v1/sessions/{sessionId}/settings", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).json(body));
+    return caller.fetch(AgentSettings.class, new Call("PATCH", "/api/v1/sessions/{sessionId}/settings", Call.Mode.KEYED, options, 200).path("sessionId", sessionId).json(body));
   }
 }

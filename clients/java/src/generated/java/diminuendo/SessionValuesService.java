@@ -31,6 +31,6 @@ public final class SessionValuesService {
    * <p><code>PATCH /api/v1/sessions/{sessionId}/values</code>. Requires {@code config:write} and {@code session:read}.
    */
   public SessionValueSet update(String sessionId, SessionValueSet body, CallOption... options) {
-    return caller.fetch(SessionValueSet.class, new Call("PATCH", "/api/v1/sessions/{sessionId}/values", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).json(body));
+    return caller.fetch(SessionValueSet.class, new Call("PATCH", "/api/v1/sessions/{sessionId}/values", Call.Mode.KEYED, options, 200).path("sessionId", sessionId).json(body));
   }
 }

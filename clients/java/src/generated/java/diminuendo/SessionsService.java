@@ -58,7 +58,7 @@ public final class SessionsService {
    * <p><code>PATCH /api/v1/sessions/{sessionId}</code>. Requires {@code session:write}.
    */
   public Session update(String sessionId, SessionPatch body, CallOption... options) {
-    return caller.fetch(Session.class, new Call("PATCH", "/api/v1/sessions/{sessionId}", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).json(body));
+    return caller.fetch(Session.class, new Call("PATCH", "/api/v1/sessions/{sessionId}", Call.Mode.KEYED, options, 200).path("sessionId", sessionId).json(body));
   }
 
   /**
@@ -66,7 +66,7 @@ public final class SessionsService {
    * <p><code>DELETE /api/v1/sessions/{sessionId}</code>. Requires {@code session:delete}.
    */
   public void delete(String sessionId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/sessions/{sessionId}", Call.Mode.PLAIN, options, 204).path("sessionId", sessionId));
+    caller.perform(new Call("DELETE", "/api/v1/sessions/{sessionId}", Call.Mode.KEYED, options, 204).path("sessionId", sessionId));
   }
 
   /**

@@ -80,6 +80,6 @@ public final class SignInProvidersService {
    * <p><code>DELETE /api/v1/sign-in-providers/{name}</code>. Requires {@code tenant:admin}.
    */
   public void delete(String name, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/sign-in-providers/{name}", Call.Mode.PLAIN, options, 204).path("name", name));
+    caller.perform(new Call("DELETE", "/api/v1/sign-in-providers/{name}", Call.Mode.KEYED, options, 204).path("name", name));
   }
 }

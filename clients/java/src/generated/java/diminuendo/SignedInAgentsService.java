@@ -43,7 +43,7 @@ public final class SignedInAgentsService {
    * <p><code>DELETE /api/v1/signed-in-agents/{agentType}</code>.
    */
   public void delete(String agentType, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/signed-in-agents/{agentType}", Call.Mode.PLAIN, options, 204).path("agentType", agentType));
+    caller.perform(new Call("DELETE", "/api/v1/signed-in-agents/{agentType}", Call.Mode.KEYED, options, 204).path("agentType", agentType));
   }
 
   /**
@@ -52,6 +52,6 @@ public final class SignedInAgentsService {
    * <p><code>POST /api/v1/signed-in-agents/{agentType}/claim</code>.
    */
   public void claim(String agentType, CallOption... options) {
-    caller.perform(new Call("POST", "/api/v1/signed-in-agents/{agentType}/claim", Call.Mode.PLAIN, options, 204).path("agentType", agentType));
+    caller.perform(new Call("POST", "/api/v1/signed-in-agents/{agentType}/claim", Call.Mode.KEYED, options, 204).path("agentType", agentType));
   }
 }

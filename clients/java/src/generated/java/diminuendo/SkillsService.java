@@ -63,7 +63,7 @@ public final class SkillsService {
    * <p><code>PUT /api/v1/skills/{skillId}</code>. Requires {@code skill:write}.
    */
   public Skill replace(String skillId, List<FileUpload> body, CallOption... options) {
-    return caller.fetch(Skill.class, new Call("PUT", "/api/v1/skills/{skillId}", Call.Mode.PLAIN, options, 200).path("skillId", skillId).files(body));
+    return caller.fetch(Skill.class, new Call("PUT", "/api/v1/skills/{skillId}", Call.Mode.KEYED, options, 200).path("skillId", skillId).files(body));
   }
 
   /**
@@ -71,7 +71,7 @@ public final class SkillsService {
    * <p><code>DELETE /api/v1/skills/{skillId}</code>. Requires {@code skill:manage}.
    */
   public void delete(String skillId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/skills/{skillId}", Call.Mode.PLAIN, options, 204).path("skillId", skillId));
+    caller.perform(new Call("DELETE", "/api/v1/skills/{skillId}", Call.Mode.KEYED, options, 204).path("skillId", skillId));
   }
 
   /**

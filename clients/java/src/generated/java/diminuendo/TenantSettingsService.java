@@ -35,6 +35,6 @@ public final class TenantSettingsService {
    * <p>{@code PATCH /api/v1/settings}. Requires {@code config:manage}.
    */
   public Settings update(SettingsPatch body, CallOption... options) {
-    return caller.fetch(Settings.class, new Call("PATCH", "/api/v1/settings", Call.Mode.PLAIN, options, 200).json(body));
+    return caller.fetch(Settings.class, new Call("PATCH", "/api/v1/settings", Call.Mode.KEYED, options, 200).json(body));
   }
 }

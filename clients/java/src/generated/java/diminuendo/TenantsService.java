@@ -57,7 +57,7 @@ public final class TenantsService {
    * <p><code>PATCH /api/v1/tenants/{tenantId}</code>.
    */
   public Tenant update(String tenantId, TenantPatch body, CallOption... options) {
-    return caller.fetch(Tenant.class, new Call("PATCH", "/api/v1/tenants/{tenantId}", Call.Mode.PLAIN, options, 200).path("tenantId", tenantId).json(body));
+    return caller.fetch(Tenant.class, new Call("PATCH", "/api/v1/tenants/{tenantId}", Call.Mode.KEYED, options, 200).path("tenantId", tenantId).json(body));
   }
 
   /**

@@ -79,7 +79,7 @@ public final class UploadsService {
    * <p><code>DELETE /api/v1/uploads/{uploadId}</code>. Requires {@code file:write}.
    */
   public void delete(String uploadId, UploadsDeleteParams params, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/uploads/{uploadId}", Call.Mode.PLAIN, options, 204).path("uploadId", uploadId).header("tus-resumable", params.tusResumable()));
+    caller.perform(new Call("DELETE", "/api/v1/uploads/{uploadId}", Call.Mode.KEYED, options, 204).path("uploadId", uploadId).header("tus-resumable", params.tusResumable()));
   }
 
   /**
@@ -87,6 +87,6 @@ public final class UploadsService {
    * <p><code>DELETE /api/v1/uploads/{uploadId}</code>. Requires {@code file:write}.
    */
   public void delete(String uploadId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/uploads/{uploadId}", Call.Mode.PLAIN, options, 204).path("uploadId", uploadId));
+    caller.perform(new Call("DELETE", "/api/v1/uploads/{uploadId}", Call.Mode.KEYED, options, 204).path("uploadId", uploadId));
   }
 }

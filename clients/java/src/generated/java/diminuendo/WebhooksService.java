@@ -60,7 +60,7 @@ public final class WebhooksService {
    * <p><code>PATCH /api/v1/webhooks/{webhookId}</code>. Requires {@code integration:manage} and {@code audit:read}.
    */
   public Webhook update(String webhookId, WebhookPatch body, CallOption... options) {
-    return caller.fetch(Webhook.class, new Call("PATCH", "/api/v1/webhooks/{webhookId}", Call.Mode.PLAIN, options, 200).path("webhookId", webhookId).json(body));
+    return caller.fetch(Webhook.class, new Call("PATCH", "/api/v1/webhooks/{webhookId}", Call.Mode.KEYED, options, 200).path("webhookId", webhookId).json(body));
   }
 
   /**
@@ -68,7 +68,7 @@ public final class WebhooksService {
    * <p><code>DELETE /api/v1/webhooks/{webhookId}</code>. Requires {@code integration:manage}.
    */
   public void delete(String webhookId, CallOption... options) {
-    caller.perform(new Call("DELETE", "/api/v1/webhooks/{webhookId}", Call.Mode.PLAIN, options, 204).path("webhookId", webhookId));
+    caller.perform(new Call("DELETE", "/api/v1/webhooks/{webhookId}", Call.Mode.KEYED, options, 204).path("webhookId", webhookId));
   }
 
   /**

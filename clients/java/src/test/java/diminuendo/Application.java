@@ -1,7 +1,9 @@
 package diminuendo;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import diminuendo.model.NewApiKey;
 import diminuendo.model.NewSession;
+import diminuendo.model.Permission;
 import diminuendo.model.SearchFindParams;
 import diminuendo.model.SessionPatch;
 import diminuendo.model.SessionSynced;
@@ -46,6 +48,8 @@ final class Application {
       case "search" -> client.search().find(SearchFindParams.builder().q(text).build());
       case "create" -> client.sessions().create(NewSession.builder().agentType("echo").name(text).build());
       case "update" -> client.sessions().update(sessionId, SessionPatch.builder().name(text).build());
+      case "create_key" ->
+          client.apiKeys().create(NewApiKey.builder().name(text).permissions(List.of(Permission.SESSION_READ)).build());
       case "resume" -> follow(sessionId, 1, 0);
       default -> follow(sessionId, 0, command.path("streams").asInt());
     }

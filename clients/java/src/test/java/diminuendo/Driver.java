@@ -32,7 +32,7 @@ public final class Driver {
   private Driver() {}
 
   public static void main(String[] args) throws IOException, InterruptedException {
-    var actions = List.of("read", "search", "create", "update", "stream", "resume", "follow_journal", "follow_session");
+    var actions = List.of("read", "search", "create", "update", "create_key", "stream", "resume", "follow_journal", "follow_session");
     write(Map.of("ready", Map.of("sdk", "java", "via", List.of("loop"), "actions", actions, "reusable", true)));
     // That of `open` has no name.
     var applications = new HashMap<String, Application>();

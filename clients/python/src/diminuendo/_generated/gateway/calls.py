@@ -483,3 +483,23 @@ READS: Mapping[str, tuple[str, frozenset[str]] | None] = {
 """Messages without side effects, which can be sent again if their reply was lost. If that depends on a member of the
 message, lists its name and the values for which it holds.
 """
+
+KEYED_MESSAGES: tuple[str, ...] = (
+    "create_session",
+    "rename_session",
+    "archive_session",
+    "unarchive_session",
+    "delete_session",
+    "stop_turn",
+    "steer",
+    "answer_question",
+    "restore_file",
+    "rewind_session",
+    "start_conversation",
+    "manage_members",
+    "change_queued_turn",
+    "withdraw_turn",
+    "set_mode",
+    "set_option",
+)
+"""Messages that take an `idempotencyKey`, with which they can be sent again."""

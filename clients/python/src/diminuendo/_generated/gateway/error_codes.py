@@ -76,7 +76,8 @@
 - `SHUTTING_DOWN`: The gateway is shutting down, or is still starting and cannot verify tokens yet. The request was not processed.
 - `OWNER_UNAVAILABLE`: The gateway that owns the session or room did not answer, and no other one took over in time. The request was not processed.
 - `OUTCOME_UNKNOWN`: The gateway that owns the session or room failed while it handled the request, which may have taken effect. Read the resource
-  before sending the request again. A request with an `Idempotency-Key` is repeated instead.
+  before sending the request again. A request with an `Idempotency-Key` is repeated instead. A message fails with it if the
+  first one with its `idempotencyKey` has no reply.
 - `INTERNAL`: Internal error. The gateway's log contains the cause. Nothing was changed, unless `message` says that the request is kept:
   if the disk is full, accepted input such as an answer or guidance is processed as soon as there is space, and SHOULD NOT be
   sent again.

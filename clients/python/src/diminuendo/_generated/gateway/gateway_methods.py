@@ -146,6 +146,7 @@ class GatewayMethods(ABC):
     async def create_session(
         self,
         *,
+        idempotency_key: Optional[str] = None,
         agent_type: Optional[AgentType] = None,
         name: Optional[SessionName] = None,
         visibility: Optional[SessionVisibility] = None,
@@ -165,6 +166,9 @@ class GatewayMethods(ABC):
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+          and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+          gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
         - agent_type: Type of agent to run, as listed in the agent catalogue. Fails with `AGENT_NOT_FOUND` if unknown. Required unless the
           project has a default.
         - name: Display name of the session. A session without one is named after the first line of its first prompt.
@@ -187,6 +191,7 @@ class GatewayMethods(ABC):
             gathered(
                 {},
                 {
+                    "idempotencyKey": idempotency_key,
                     "agentType": agent_type,
                     "name": name,
                     "visibility": visibility,
@@ -211,6 +216,7 @@ class GatewayMethods(ABC):
         *,
         session_id: SessionId,
         name: SessionName,
+        idempotency_key: Optional[str] = None,
     ) -> SessionUpdated:
         """Renames a session.
 
@@ -218,14 +224,22 @@ class GatewayMethods(ABC):
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+          and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+          gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
         - name: New display name of the session.
         """
         reply: SessionUpdated = await self.request(
             "rename_session",
-            {
-                "sessionId": session_id,
-                "name": name,
-            },
+            gathered(
+                {
+                    "sessionId": session_id,
+                    "name": name,
+                },
+                {
+                    "idempotencyKey": idempotency_key,
+                },
+            ),
         )
         return reply
 
@@ -233,17 +247,29 @@ class GatewayMethods(ABC):
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> SessionArchived:
         """Archives a session. Archived sessions accept no turns and are omitted from lists by default. Shuts down an idle
         agent. Fails with `TURN_IN_PROGRESS` while a turn is running or queued. Archiving an archived session has no effect.
 
         Requires `session:archive`. The reply is `session_archived`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+          and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+          gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
         """
         reply: SessionArchived = await self.request(
             "archive_session",
-            {
-                "sessionId": session_id,
-            },
+            gathered(
+                {
+                    "sessionId": session_id,
+                },
+                {
+                    "idempotencyKey": idempotency_key,
+                },
+            ),
         )
         return reply
 
@@ -251,16 +277,28 @@ class GatewayMethods(ABC):
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> SessionUnarchived:
         """Unarchives a session. Has no effect if the session is not archived.
 
         Requires `session:archive`. The reply is `session_unarchived`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+          and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+          gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
         """
         reply: SessionUnarchived = await self.request(
             "unarchive_session",
-            {
-                "sessionId": session_id,
-            },
+            gathered(
+                {
+                    "sessionId": session_id,
+                },
+                {
+                    "idempotencyKey": idempotency_key,
+                },
+            ),
         )
         return reply
 
@@ -268,17 +306,29 @@ class GatewayMethods(ABC):
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> SessionDeleted:
         """Deletes a session permanently, including its log and workspace. A running turn is stopped and the agent is shut down.
         For its creator, `session:delete_own` suffices.
 
         Requires `session:delete`. The reply is `session_deleted`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+          and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+          gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
         """
         reply: SessionDeleted = await self.request(
             "delete_session",
-            {
-                "sessionId": session_id,
-            },
+            gathered(
+                {
+                    "sessionId": session_id,
+                },
+                {
+                    "idempotencyKey": idempotency_key,
+                },
+            ),
         )
         return reply
 
@@ -396,18 +446,30 @@ class GatewayMethods(ABC):
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> Ack:
         """Stops the running turn. The agent is asked to end the turn and is killed if it does not do so within
         `agentStopTimeout`. After a turn that has completed with `background`, it ends that work by shutting the agent down. Otherwise it fails
         with `NO_ACTIVE_TURN` if no turn is running.
 
         Requires `session:write`. The reply is `ack`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+          and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+          gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
         """
         reply: Ack = await self.request(
             "stop_turn",
-            {
-                "sessionId": session_id,
-            },
+            gathered(
+                {
+                    "sessionId": session_id,
+                },
+                {
+                    "idempotencyKey": idempotency_key,
+                },
+            ),
         )
         return reply
 
@@ -416,6 +478,7 @@ class GatewayMethods(ABC):
         *,
         session_id: SessionId,
         content: Prompt,
+        idempotency_key: Optional[str] = None,
     ) -> Ack:
         """Sends guidance to the agent during the running turn. An agent that cannot take guidance while it works is interrupted
         and continues with the guidance. If the turn ends before the agent has taken it, see `untakenGuidance` of the turn's last event.
@@ -436,14 +499,22 @@ class GatewayMethods(ABC):
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+          and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+          gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
         - content: Guidance for the agent.
         """
         reply: Ack = await self.request(
             "steer",
-            {
-                "sessionId": session_id,
-                "content": content,
-            },
+            gathered(
+                {
+                    "sessionId": session_id,
+                    "content": content,
+                },
+                {
+                    "idempotencyKey": idempotency_key,
+                },
+            ),
         )
         return reply
 
@@ -452,6 +523,7 @@ class GatewayMethods(ABC):
         *,
         session_id: SessionId,
         request_id: RequestId,
+        idempotency_key: Optional[str] = None,
         answers: Optional[Mapping[str, Any]] = None,
         option_id: Optional[OptionId] = None,
         dismissed: Optional[bool] = None,
@@ -464,6 +536,9 @@ class GatewayMethods(ABC):
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+          and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+          gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
         - request_id: Question or permission request to answer.
         - answers: Answers to a question, by the names of its `fields`.
         - option_id: The chosen option, one of the `options` of the request.
@@ -477,6 +552,7 @@ class GatewayMethods(ABC):
                     "requestId": request_id,
                 },
                 {
+                    "idempotencyKey": idempotency_key,
                     "answers": answers,
                     "optionId": option_id,
                     "dismissed": dismissed,
@@ -679,6 +755,7 @@ class GatewayMethods(ABC):
         session_id: SessionId,
         path: str,
         iteration: Iteration,
+        idempotency_key: Optional[str] = None,
     ) -> Ack:
         """Restores a stored version of a file. It becomes the newest version, and `file_restored` reports it. The agent is not informed. Fails
         with `TURN_IN_PROGRESS` while a turn is running or queued, and with `FILE_TOO_LARGE` if the content of the version is not stored.
@@ -689,16 +766,24 @@ class GatewayMethods(ABC):
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+          and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+          gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
         - path: Path of the file, relative to the workspace.
         - iteration: Version to restore, as listed by `file_history`. Fails with `ITERATION_NOT_FOUND` if unknown.
         """
         reply: Ack = await self.request(
             "restore_file",
-            {
-                "sessionId": session_id,
-                "path": path,
-                "iteration": iteration,
-            },
+            gathered(
+                {
+                    "sessionId": session_id,
+                    "path": path,
+                    "iteration": iteration,
+                },
+                {
+                    "idempotencyKey": idempotency_key,
+                },
+            ),
         )
         return reply
 
@@ -707,6 +792,7 @@ class GatewayMethods(ABC):
         *,
         session_id: SessionId,
         turn_id: TurnId,
+        idempotency_key: Optional[str] = None,
         confirm: Optional[bool] = None,
     ) -> Ack:
         """Rewinds a turn and all later ones. The conversation and the files of the workspace are then as before that turn, and the agent does
@@ -717,6 +803,9 @@ class GatewayMethods(ABC):
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+          and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+          gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
         - turn_id: First turn to rewind.
         - confirm: Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a
           rewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.
@@ -729,6 +818,7 @@ class GatewayMethods(ABC):
                     "turnId": turn_id,
                 },
                 {
+                    "idempotencyKey": idempotency_key,
                     "confirm": confirm,
                 },
             ),
@@ -739,6 +829,7 @@ class GatewayMethods(ABC):
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
         summary: Optional[ConversationSummary] = None,
         agent_type: Optional[AgentType] = None,
         settings: Optional[SettingValues] = None,
@@ -750,6 +841,9 @@ class GatewayMethods(ABC):
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+          and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+          gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
         - summary: Summary that the agent receives in place of the earlier turns. By default it receives nothing of them.
         - agent_type: Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
           session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
@@ -765,6 +859,7 @@ class GatewayMethods(ABC):
                     "sessionId": session_id,
                 },
                 {
+                    "idempotencyKey": idempotency_key,
                     "summary": summary,
                     "agentType": agent_type,
                     "settings": settings,
@@ -777,6 +872,7 @@ class GatewayMethods(ABC):
         self,
         *,
         action: Literal["list", "add", "set_role", "remove"],
+        idempotency_key: Optional[str] = None,
         user_id: Optional[UserId] = None,
         role: Optional[Role] = None,
         custom_role: Optional[RoleName] = None,
@@ -790,6 +886,9 @@ class GatewayMethods(ABC):
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+          and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+          gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
         - action: Operation to perform. `list` changes nothing.
         - user_id: ID or email address of the user to add, change or remove. Required unless `action` is `list`.
         - role: Role to assign. `add` and `set_role` require either `role` or `customRole`.
@@ -802,6 +901,7 @@ class GatewayMethods(ABC):
                     "action": action,
                 },
                 {
+                    "idempotencyKey": idempotency_key,
                     "userId": user_id,
                     "role": role,
                     "customRole": custom_role,
@@ -855,6 +955,7 @@ class GatewayMethods(ABC):
         *,
         session_id: SessionId,
         turn_id: TurnId,
+        idempotency_key: Optional[str] = None,
         text: Optional[Prompt] = None,
         position: Optional[int] = None,
     ) -> Ack:
@@ -865,6 +966,9 @@ class GatewayMethods(ABC):
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+          and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+          gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
         - turn_id: The queued turn.
         - text: New prompt. By default the prompt stays the same. Attachments always do.
         - position: New position in the queue, starting at 1. A position beyond the end moves the turn to the end. Turns that interrupt the running one
@@ -878,6 +982,7 @@ class GatewayMethods(ABC):
                     "turnId": turn_id,
                 },
                 {
+                    "idempotencyKey": idempotency_key,
                     "text": text,
                     "position": position,
                 },
@@ -890,6 +995,7 @@ class GatewayMethods(ABC):
         *,
         session_id: SessionId,
         turn_id: TurnId,
+        idempotency_key: Optional[str] = None,
     ) -> Ack:
         """Withdraws a queued turn, and releases the credits reserved for it. The agent never receives it. Once the turns before it have ended,
         `turn_started` and `turn_stopped` with `withdrawn: true` close it in the log. Fails with `TURN_NOT_QUEUED` and changes nothing if the
@@ -899,14 +1005,22 @@ class GatewayMethods(ABC):
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+          and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+          gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
         - turn_id: The queued turn.
         """
         reply: Ack = await self.request(
             "withdraw_turn",
-            {
-                "sessionId": session_id,
-                "turnId": turn_id,
-            },
+            gathered(
+                {
+                    "sessionId": session_id,
+                    "turnId": turn_id,
+                },
+                {
+                    "idempotencyKey": idempotency_key,
+                },
+            ),
         )
         return reply
 
@@ -915,6 +1029,7 @@ class GatewayMethods(ABC):
         *,
         session_id: SessionId,
         mode_id: str,
+        idempotency_key: Optional[str] = None,
     ) -> Ack:
         """Changes the mode of the session's agent. Starts the agent if necessary. The reply is sent once the agent has confirmed the change,
         which `settings.updated` reports. Fails with `INVALID_MESSAGE` if the agent does not have the mode.
@@ -923,14 +1038,22 @@ class GatewayMethods(ABC):
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+          and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+          gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
         - mode_id: The new mode, one of those in `settings.updated`.
         """
         reply: Ack = await self.request(
             "set_mode",
-            {
-                "sessionId": session_id,
-                "modeId": mode_id,
-            },
+            gathered(
+                {
+                    "sessionId": session_id,
+                    "modeId": mode_id,
+                },
+                {
+                    "idempotencyKey": idempotency_key,
+                },
+            ),
         )
         return reply
 
@@ -940,6 +1063,7 @@ class GatewayMethods(ABC):
         session_id: SessionId,
         option_id: str,
         value: Union[OptionValue, bool],
+        idempotency_key: Optional[str] = None,
     ) -> Ack:
         """Changes an option of the session's agent. Otherwise like `set_mode`. Fails with `INVALID_MESSAGE` if the agent does not have the
         option, or if the value is not valid for it.
@@ -948,16 +1072,24 @@ class GatewayMethods(ABC):
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+          and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+          gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
         - option_id: The option, one of those in `settings.updated`.
         - value: The new value: one of the option's `choices`, or true or false.
         """
         reply: Ack = await self.request(
             "set_option",
-            {
-                "sessionId": session_id,
-                "optionId": option_id,
-                "value": value,
-            },
+            gathered(
+                {
+                    "sessionId": session_id,
+                    "optionId": option_id,
+                    "value": value,
+                },
+                {
+                    "idempotencyKey": idempotency_key,
+                },
+            ),
         )
         return reply
 

@@ -7,6 +7,7 @@ from collections.abc import (
     Mapping,
     Sequence,
 )
+from datetime import datetime
 from typing import (
     Any,
     Literal,
@@ -441,8 +442,8 @@ class AuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         search: Optional[str] = None,
         order: Optional[EntryOrder] = None,
         diff: Optional[bool] = None,
@@ -497,8 +498,8 @@ class AuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         search: Optional[str] = None,
         order: Optional[EntryOrder] = None,
         diff: Optional[bool] = None,
@@ -530,8 +531,8 @@ class AuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         search: Optional[str] = None,
         order: Optional[EntryOrder] = None,
         diff: Optional[bool] = None,
@@ -569,8 +570,8 @@ class AuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         search: Optional[str] = None,
         format: Optional[Literal["jsonl", "csv"]] = None,
     ) -> AsyncIterator[bytes]:
@@ -620,8 +621,8 @@ class JournalOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         order: Optional[EntryOrder] = None,
     ) -> JournalPage:
         """Returns the entries of the tenant's journal, or streams them. Callers without `audit:read` receive only entries about sessions. A page
@@ -682,8 +683,8 @@ class JournalOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         order: Optional[EntryOrder] = None,
     ) -> AsyncIterator[JournalEntry]:
         """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
@@ -711,8 +712,8 @@ class JournalOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         order: Optional[EntryOrder] = None,
         last_event_id: Optional[JournalPosition] = None,
     ) -> AsyncIterator[ServerSentEvent[JournalStreamEvent]]:
@@ -921,6 +922,7 @@ class SessionsOperations:
         session_id: SessionId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[SessionName] = None,
         visibility: Optional[SessionVisibility] = None,
         project_id: Union[Optional[ProjectId], Unset] = UNSET,
@@ -934,6 +936,9 @@ class SessionsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - name: New name of the session.
         - visibility: New audience. Requires `session:manage` for a session of another user. People who cannot see the session any longer receive
           `session_deleted`. `private` fails with `INVALID_STATE` if a shared thread in Slack or Linear shows the session. The attempts of
@@ -952,8 +957,10 @@ class SessionsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -975,6 +982,7 @@ class SessionsOperations:
         session_id: SessionId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a session with its log, workspace and configuration. A running turn is stopped. For its creator, `session:delete_own` suffices.
 
@@ -984,6 +992,9 @@ class SessionsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -996,9 +1007,11 @@ class SessionsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -1697,15 +1710,32 @@ class PreparedSessionOperations:
         )
         await self._requester.request(request)
 
-    async def discard(self) -> None:
+    async def discard(
+        self,
+        *,
+        idempotency_key: Optional[str] = None,
+    ) -> None:
         """Discards the caller's prepared session before it expires. Also succeeds if there is none.
 
         `DELETE /api/v1/prepared-session`. Requires `session:create`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
             "/api/v1/prepared-session",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -2280,6 +2310,7 @@ class SessionInvitationsOperations:
         *,
         session_id: SessionId,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Session]:
         """Invites a member of the tenant to a session. While it is private, they can do in it what their role permits. Has no effect if they are
         invited already. Requires `session:manage` for a session of another user. Fails with `CONFLICT` if `members` is full. The member
@@ -2290,6 +2321,9 @@ class SessionInvitationsOperations:
         Arguments:
 
         - user_id: ID or email address of the member.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "PUT",
@@ -2298,6 +2332,13 @@ class SessionInvitationsOperations:
                 "sessionId": session_id,
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -2307,6 +2348,7 @@ class SessionInvitationsOperations:
         *,
         session_id: SessionId,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a user from the `members` of a session. In a private session, their connections receive `session_deleted`, and their streams,
         terminals and previews end. Everybody can remove themselves; removing others requires the same permissions as inviting them.
@@ -2316,6 +2358,9 @@ class SessionInvitationsOperations:
         Arguments:
 
         - user_id: ID or email address of the member.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -2324,7 +2369,14 @@ class SessionInvitationsOperations:
                 "sessionId": session_id,
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -2385,6 +2437,7 @@ class PrivateSessionsOperations:
         self,
         *,
         private_session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Session]:
         """Opens a private session of another user. Adds the caller to its `members`, where its creator sees them, and records `session.opened` in
         the audit log. Has no effect if the caller can see the session already. For an attempt of a comparison,
@@ -2395,6 +2448,9 @@ class PrivateSessionsOperations:
         Arguments:
 
         - private_session_id: ID of the session.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -2402,6 +2458,13 @@ class PrivateSessionsOperations:
             path_parameters={
                 "privateSessionId": private_session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -2436,6 +2499,7 @@ class SessionQueueOperations:
         *,
         session_id: SessionId,
         turn_id: TurnId,
+        idempotency_key: Optional[str] = None,
         text: Optional[Prompt] = None,
         position: Optional[int] = None,
     ) -> TurnReceipt:
@@ -2445,6 +2509,9 @@ class SessionQueueOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - text: New prompt.
         - position: New position in the queue, starting at 1. A position beyond the end moves the turn to the end.
         """
@@ -2455,6 +2522,13 @@ class SessionQueueOperations:
                 "sessionId": session_id,
                 "turnId": turn_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -2472,10 +2546,17 @@ class SessionQueueOperations:
         *,
         session_id: SessionId,
         turn_id: TurnId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Withdraws a queued turn, and releases its credits. Fails with `TURN_NOT_QUEUED` if it has started in the meantime.
 
         `DELETE /api/v1/sessions/{sessionId}/queue/{turnId}`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -2484,7 +2565,14 @@ class SessionQueueOperations:
                 "sessionId": session_id,
                 "turnId": turn_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -2497,6 +2585,7 @@ class SessionPausesOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
         agent_type: Optional[AgentType] = None,
     ) -> None:
         """Continues a paused session now: first the interrupted work, then the queued turns. Fails with `INVALID_STATE` if the session is not
@@ -2506,6 +2595,9 @@ class SessionPausesOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - agent_type: Agent that takes over the files, with excerpts of the conversation as its summary. By default the agent stays.
         """
         request = Request(
@@ -2514,7 +2606,14 @@ class SessionPausesOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -2528,11 +2627,18 @@ class SessionPausesOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Ends a pause without continuing: withdraws the interrupted work and all queued turns. Fails with `INVALID_STATE` if the session is not
         paused.
 
         `POST /api/v1/sessions/{sessionId}/pause/stop`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -2540,7 +2646,14 @@ class SessionPausesOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -2554,6 +2667,7 @@ class LimitChoicesOperations:
         *,
         agent_type: AgentType,
         action: Literal["wait", "ask", "switch"],
+        idempotency_key: Optional[str] = None,
         to: Optional[AgentType] = None,
     ) -> LimitChoice:
         """Sets the caller's standing choice for a usage limit of an agent. It applies to their turns, except in the sessions of automations,
@@ -2563,6 +2677,9 @@ class LimitChoicesOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - action: `wait`: continue when the limit resets. `ask`: continue only on request. `switch`: let another agent take over.
         - to: The agent that takes over. Required with `switch`, and not permitted otherwise.
         """
@@ -2572,6 +2689,13 @@ class LimitChoicesOperations:
             path_parameters={
                 "agentType": agent_type,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {
                     "action": action,
@@ -2614,6 +2738,7 @@ class SessionSettingsOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
         mode_id: Optional[str] = None,
         options: Optional[Mapping[str, Union[OptionValue, bool]]] = None,
         reset: Optional[bool] = None,
@@ -2625,6 +2750,9 @@ class SessionSettingsOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - mode_id: ID of the new mode.
         - options: New values of options, by option ID.
         - reset: True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are
@@ -2636,6 +2764,13 @@ class SessionSettingsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -2680,6 +2815,7 @@ class SessionValuesOperations:
         values: Mapping[str, Any],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[SessionValueSet]:
         """Sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. `If-Match` works as it
         does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
@@ -2703,6 +2839,9 @@ class SessionValuesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - values: Values of any JSON type. Each key is a `ConfigKey`, and the limit `configPatchKeys` applies to a request. In a request, null deletes a
           key, and omitted keys stay unchanged.
         """
@@ -2717,8 +2856,10 @@ class SessionValuesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "values": values,
             },
@@ -3354,10 +3495,17 @@ class SessionProcessesOperations:
         *,
         session_id: SessionId,
         process_id: ProcessId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Ends a process as if its terminal were closed, and removes it from the list. For the agent, it responds once the session has the turns.
 
         `DELETE /api/v1/sessions/{sessionId}/processes/{processId}`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -3366,7 +3514,14 @@ class SessionProcessesOperations:
                 "sessionId": session_id,
                 "processId": process_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -3535,6 +3690,7 @@ class RepositoriesOperations:
         repository_id: RepositoryId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[RepositoryTitle] = None,
         location: Optional[str] = None,
         credential: Union[Optional[CredentialName], Unset] = UNSET,
@@ -3564,6 +3720,9 @@ class RepositoriesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - name: New display name.
         - location: New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
           deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
@@ -3611,8 +3770,10 @@ class RepositoriesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -3649,6 +3810,7 @@ class RepositoriesOperations:
         repository_id: RepositoryId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
         or deliver. While projects or automations use it, the request fails with `CONFLICT`, which names them.
@@ -3661,6 +3823,9 @@ class RepositoriesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -3673,9 +3838,11 @@ class RepositoriesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -3903,11 +4070,18 @@ class RepositorySetupsOperations:
         self,
         *,
         repository_id: RepositoryId,
+        idempotency_key: Optional[str] = None,
     ) -> SetupFile:
         """Returns the saved settings as `diminuendo.json`, and writes that file into a folder. It is not committed. Fails with `CONFLICT` if the
         present file is invalid, or has settings that nobody has reviewed.
 
         `POST /api/v1/repositories/{repositoryId}/setup/file`. Requires `integration:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -3915,6 +4089,13 @@ class RepositorySetupsOperations:
             path_parameters={
                 "repositoryId": repository_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: SetupFile = answer.body
@@ -3977,6 +4158,7 @@ class PermissionRulesOperations:
         self,
         *,
         rule_id: Uuid,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Withdraws a permission rule of the caller. It ends at once, also in running turns.
 
@@ -3985,6 +4167,9 @@ class PermissionRulesOperations:
         Arguments:
 
         - rule_id: ID of the rule.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -3992,7 +4177,14 @@ class PermissionRulesOperations:
             path_parameters={
                 "ruleId": rule_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -4038,12 +4230,19 @@ class SessionHostGrantsOperations:
         session_id: SessionId,
         host: HostAndPort,
         scope: HostGrantScope,
+        idempotency_key: Optional[str] = None,
     ) -> HostGrant:
         """Permits a host for the session or its repository, also for running programs. The scope `repository` also needs `integration:manage`.
         Fails with `FORBIDDEN` for an API key, because an agent may hold one, and with `CONFLICT` if the grant exists. Fails with
         `INVALID_STATE` if the operator or the restrictions of the session exclude the host, if there is no repository, and beyond `hostGrants`.
 
         `POST /api/v1/sessions/{sessionId}/host-grants`. Requires `session:write` and `host:grant`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -4051,7 +4250,14 @@ class SessionHostGrantsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[201],
+            takes_key=True,
             body={
                 "host": host,
                 "scope": scope,
@@ -4066,6 +4272,7 @@ class SessionHostGrantsOperations:
         *,
         session_id: SessionId,
         grant_id: Uuid,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes a host grant with the scope `session`. New connections fail at once, and open ones are closed.
 
@@ -4074,6 +4281,9 @@ class SessionHostGrantsOperations:
         Arguments:
 
         - grant_id: ID of the grant.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4082,7 +4292,14 @@ class SessionHostGrantsOperations:
                 "sessionId": session_id,
                 "grantId": grant_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -4143,6 +4360,7 @@ class HostGrantsOperations:
         self,
         *,
         grant_id: Uuid,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes a host grant of a repository. New connections fail at once, and open ones are closed.
 
@@ -4151,6 +4369,9 @@ class HostGrantsOperations:
         Arguments:
 
         - grant_id: ID of the grant.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4158,7 +4379,14 @@ class HostGrantsOperations:
             path_parameters={
                 "grantId": grant_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -5081,11 +5309,18 @@ class SessionPullRequestsOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> SessionPullRequest:
         """Turns off the automatic merge of the session's pull request at its server. Succeeds without a change if it is off. Fails with
         `INVALID_STATE` if the pull request is not open.
 
         `DELETE /api/v1/sessions/{sessionId}/pull-request/auto-merge`. Requires `session:write` and `credential:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -5093,6 +5328,13 @@ class SessionPullRequestsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: SessionPullRequest = answer.body
@@ -5240,12 +5482,19 @@ class SessionPullRequestsOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> SessionPullRequest:
         """Deletes the branch of the session's merged pull request at its server. Succeeds without a change if it is deleted already. Fails with
         `INVALID_STATE` if the pull request is not merged or the branch is not the session's, and with `CONFLICT` if the branch has newer commits
         or another open pull request.
 
         `DELETE /api/v1/sessions/{sessionId}/pull-request/branch`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -5253,6 +5502,13 @@ class SessionPullRequestsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: SessionPullRequest = answer.body
@@ -5268,6 +5524,7 @@ class SessionBranchNamesOperations:
         *,
         session_id: SessionId,
         name: GitReference,
+        idempotency_key: Optional[str] = None,
     ) -> BranchName:
         """Renames the session's branch, in its clone and in `source.branch`. What was pushed or delivered before keeps its name, and pushes go to
         the branch of an open pull request until that is merged or closed. Fails with `INVALID_STATE` if the session has no `source`,
@@ -5283,6 +5540,9 @@ class SessionBranchNamesOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - name: Name under which the session's work is pushed, proposed and delivered.
         """
         request = Request(
@@ -5291,6 +5551,13 @@ class SessionBranchNamesOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body={
                 "name": name,
             },
@@ -6786,6 +7053,7 @@ class FilesOperations:
         self,
         *,
         file_id: FileId,
+        idempotency_key: Optional[str] = None,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
         permanent: Optional[bool] = None,
@@ -6798,6 +7066,9 @@ class FilesOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - permanent: Remove the file at once and free its quota, also if it is deleted already. It cannot be restored.
@@ -6817,11 +7088,13 @@ class FilesOperations:
             headers=gathered(
                 {},
                 {
+                    "idempotency-key": idempotency_key,
                     "if-match": if_match,
                     "if-none-match": if_none_match,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -7154,6 +7427,7 @@ class UploadsOperations:
         *,
         upload_id: FileId,
         tus_resumable: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Discards an upload, and frees its quota. With `file:manage`, also that of another user. The file of a finished upload stays.
 
@@ -7162,6 +7436,9 @@ class UploadsOperations:
         Arguments:
 
         - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7173,9 +7450,11 @@ class UploadsOperations:
                 {},
                 {
                     "tus-resumable": tus_resumable,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -7425,6 +7704,7 @@ class AgentsOperations:
         agent_type: AgentType,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its price is removed if the caller has `billing:write`, and
         otherwise applies to the next agent of that type. Its sessions stay readable, and their next turns fail with `AGENT_NOT_FOUND`.
@@ -7437,6 +7717,9 @@ class AgentsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7449,9 +7732,11 @@ class AgentsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -7652,6 +7937,7 @@ class AgentProgramsOperations:
         *,
         program_id: str,
         version: ProgramVersion,
+        idempotency_key: Optional[str] = None,
     ) -> ProgramInstallation:
         """Starts to install a version of a program for all tenants. List the programs until its `installation` has ended. Agents that start
         afterwards run this version, until a release of the gateway tests a newer one. Running agents keep theirs. Fails with `CONFLICT`
@@ -7662,6 +7948,9 @@ class AgentProgramsOperations:
         Arguments:
 
         - program_id: The `id` of a listed program, for example `claude-code`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - version: Version of the program's package.
         """
         request = Request(
@@ -7670,7 +7959,14 @@ class AgentProgramsOperations:
             path_parameters={
                 "programId": program_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[202],
+            takes_key=True,
             body={
                 "version": version,
             },
@@ -7837,10 +8133,17 @@ class SessionMcpServersOperations:
         *,
         session_id: SessionId,
         name: McpServerName,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes an MCP server of a session. A running agent is shut down after its turn. Fails with `NOT_FOUND` for a server of the agent.
 
         `DELETE /api/v1/sessions/{sessionId}/mcp-servers/{name}`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7849,7 +8152,14 @@ class SessionMcpServersOperations:
                 "sessionId": session_id,
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -7968,10 +8278,17 @@ class AgentMcpServersOperations:
         *,
         agent_type: AgentType,
         name: McpServerName,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes an MCP server of an agent. Running agents keep it until they end. Fails with `NOT_FOUND` for a server of the agents file.
 
         `DELETE /api/v1/agents/{agentType}/mcp-servers/{name}`. Requires `config:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7980,7 +8297,14 @@ class AgentMcpServersOperations:
                 "agentType": agent_type,
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -8129,6 +8453,7 @@ class McpServersOperations:
         name: McpServerName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes an MCP server of the tenant. From their next turn on, sessions run without it while no server has its name.
 
@@ -8138,6 +8463,9 @@ class McpServersOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8150,9 +8478,11 @@ class McpServersOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -8275,10 +8605,17 @@ class McpConnectionsOperations:
         self,
         *,
         name: McpServerName,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Disconnects an MCP server. Deletes the caller's tokens, also for running turns, and asks the authorization server to revoke them.
 
         `DELETE /api/v1/me/mcp-connections/{name}`. Requires `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8286,7 +8623,14 @@ class McpConnectionsOperations:
             path_parameters={
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -8327,6 +8671,7 @@ class MeOperations:
         preferences: Mapping[str, Any],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Preferences]:
         """Updates the caller's preferences. Either all changes are applied or none. With `If-Match`, fails with `VERSION_CONFLICT` if
         the preferences have changed since. Exception: a key that `config/*` adds while the request is being processed can go
@@ -8338,6 +8683,9 @@ class MeOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - preferences: New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
         """
         request = Request(
@@ -8348,8 +8696,10 @@ class MeOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "preferences": preferences,
             },
@@ -8482,6 +8832,7 @@ class MeOperations:
         device_id: DeviceId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a device and its configuration. Fails with `NOT_FOUND` if it does not exist.
 
@@ -8491,6 +8842,9 @@ class MeOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8503,9 +8857,11 @@ class MeOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -8596,6 +8952,7 @@ class MembersOperations:
         *,
         user_id: UserId,
         role: RoleName,
+        idempotency_key: Optional[str] = None,
     ) -> Member:
         """Adds a member without an invitation. Fails with `CONFLICT` if the user is a member already.
 
@@ -8603,13 +8960,23 @@ class MembersOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - user_id: ID of the user, or the email address of a former member.
         - role: Predefined or custom role.
         """
         request = Request(
             "POST",
             "/api/v1/members",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[201],
+            takes_key=True,
             body={
                 "userId": user_id,
                 "role": role,
@@ -8644,6 +9011,7 @@ class MembersOperations:
         *,
         user_id: UserId,
         role: RoleName,
+        idempotency_key: Optional[str] = None,
     ) -> Member:
         """Gives a member another role. It applies at once, also to open connections.
 
@@ -8651,6 +9019,9 @@ class MembersOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - role: Predefined or custom role.
         """
         request = Request(
@@ -8659,6 +9030,13 @@ class MembersOperations:
             path_parameters={
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body={
                 "role": role,
             },
@@ -8728,6 +9106,7 @@ class MembersOperations:
         *,
         user_id: UserId,
         successor: Optional[UserId] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a member. Closes their connections, and stops, deletes or transfers everything that acts in their name. Turns and terminals end
         within seconds, also if the gateway is restarted meanwhile. Sessions and files stay.
@@ -8758,6 +9137,9 @@ class MembersOperations:
 
         - successor: Member who becomes the creator of the automations and webhooks, and must be permitted to create automations. By default the caller, or
           else the owner who joined first.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8771,7 +9153,14 @@ class MembersOperations:
                     "successor": successor,
                 },
             ),
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -8779,6 +9168,7 @@ class MembersOperations:
         self,
         *,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Erases the personal data of a former member. The tenant forgets their email address at once. A job deletes their preferences, devices and
         notifications, and their built-in account unless they are an operator or another tenant still knows them. What they wrote stays under their
@@ -8788,6 +9178,12 @@ class MembersOperations:
         address remains in the registry's `-wal` file until that is overwritten. Backups are not changed.
 
         `DELETE /api/v1/members/{userId}/account`. Requires `member:delete`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8795,7 +9191,14 @@ class MembersOperations:
             path_parameters={
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -9090,6 +9493,7 @@ class TenantSettingsOperations:
         settings: Mapping[str, Any],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Settings]:
         """Updates the tenant's settings. Either all changes are applied or none. With `If-Match`, fails with `VERSION_CONFLICT` if the
         settings have changed since. Exception: a key that `config/*` adds while the request is being processed can go undetected.
@@ -9113,6 +9517,9 @@ class TenantSettingsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - settings: New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
         """
         request = Request(
@@ -9123,8 +9530,10 @@ class TenantSettingsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "settings": settings,
             },
@@ -9140,6 +9549,7 @@ class RetentionOperations:
     async def preview(
         self,
         *,
+        idempotency_key: Optional[str] = None,
         policy: Optional[RetentionPolicy] = None,
     ) -> RetentionPreview:
         """Returns the sessions that a retention policy of the tenant would archive or delete now. Changes nothing.
@@ -9148,11 +9558,21 @@ class RetentionOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - policy: Policy to preview. By default the saved one.
         """
         request = Request(
             "POST",
             "/api/v1/retention/preview",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9168,6 +9588,7 @@ class RetentionOperations:
         self,
         *,
         automation_id: AutomationId,
+        idempotency_key: Optional[str] = None,
         policy: Optional[RetentionPolicy] = None,
     ) -> RetentionPreview:
         """Returns the sessions that a retention policy of an automation would archive or delete now. Changes nothing.
@@ -9176,6 +9597,9 @@ class RetentionOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - policy: Policy to preview. By default the saved one.
         """
         request = Request(
@@ -9184,6 +9608,13 @@ class RetentionOperations:
             path_parameters={
                 "automationId": automation_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9329,6 +9760,7 @@ class ProjectsOperations:
         project_id: ProjectId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[ProjectName] = None,
         description: Optional[str] = None,
         metadata: Optional[Mapping[str, Any]] = None,
@@ -9345,6 +9777,9 @@ class ProjectsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - description: New description of the project.
         - metadata: Custom data of the client. Replaces the previous data as a whole.
         - agent_type: New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
@@ -9363,8 +9798,10 @@ class ProjectsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9389,6 +9826,7 @@ class ProjectsOperations:
         project_id: ProjectId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a project and its configuration. Its sessions are kept, including their `projectId`. While automations or integrations use it,
         the request fails with `CONFLICT`, which names them.
@@ -9399,6 +9837,9 @@ class ProjectsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9411,9 +9852,11 @@ class ProjectsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -9576,6 +10019,7 @@ class RoomsOperations:
         room_id: RoomId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[RoomName] = None,
         description: Union[Optional[RoomDescription], Unset] = UNSET,
         max_size: Union[Optional[RoomCapacity], Unset] = UNSET,
@@ -9594,6 +10038,9 @@ class RoomsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - description: New description; null to remove it.
         - max_size: New maximum number of people; null for no limit. People who are in the room stay.
         - visibility: New audience. People who may not see the room any longer receive `room_deleted`.
@@ -9613,8 +10060,10 @@ class RoomsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9641,6 +10090,7 @@ class RoomsOperations:
         room_id: RoomId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a room with its events. Its clients receive `room_deleted`. Requires `room:manage` for a room of another user; fails with
         `FORBIDDEN` for a predefined one.
@@ -9651,6 +10101,9 @@ class RoomsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9663,9 +10116,11 @@ class RoomsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -9674,12 +10129,19 @@ class RoomsOperations:
         *,
         room_id: RoomId,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Room]:
         """Invites a member of the tenant to a room. Adds them to `members`, and sends the event `room.invited` with `roomId` and `name` to their
         inbox. Has no effect if they are invited already. Requires the same permissions as changing the room. Fails with `CONFLICT` if `members`
         is full.
 
         `PUT /api/v1/rooms/{roomId}/members/{userId}`. Requires `room:create`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "PUT",
@@ -9688,6 +10150,13 @@ class RoomsOperations:
                 "roomId": room_id,
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -9697,11 +10166,18 @@ class RoomsOperations:
         *,
         room_id: RoomId,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a user from the `members` of a room. In a private room, their connections receive `room_deleted`. Has no effect if they are not
         invited. Everybody can remove themselves; removing others requires the same permissions as changing the room.
 
         `DELETE /api/v1/rooms/{roomId}/members/{userId}`. Requires `room:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9710,7 +10186,14 @@ class RoomsOperations:
                 "roomId": room_id,
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -10016,15 +10499,29 @@ class RoomTokensOperations:
         self,
         *,
         visitor_id: VisitorId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes the room tokens of a visitor. Closes their connections and streams. Tokens that are issued afterwards are valid.
 
         `POST /api/v1/room-tokens/revoke`. Requires `room:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
             "/api/v1/room-tokens/revoke",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
             body={
                 "visitorId": visitor_id,
             },
@@ -10090,7 +10587,7 @@ class ApiKeysOperations:
         name: ApiKeyName,
         permissions: Sequence[Permission],
         allowed_addresses: Optional[Sequence[AddressRange]] = None,
-        expires_at: Optional[Instant] = None,
+        expires_at: Optional[Instant | datetime] = None,
     ) -> Versioned[ApiKeyWithSecret]:
         """Creates an API key. The response is not stored, so a repeated request creates another key. Fails with `CONFLICT` if the caller
         has `apiKeys` keys already.
@@ -10149,10 +10646,11 @@ class ApiKeysOperations:
         api_key_id: ApiKeyId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[ApiKeyName] = None,
         permissions: Optional[Sequence[Permission]] = None,
         allowed_addresses: Optional[Sequence[AddressRange]] = None,
-        expires_at: Union[Optional[Instant], Unset] = UNSET,
+        expires_at: Union[Optional[Instant] | datetime, Unset] = UNSET,
     ) -> Versioned[ApiKey]:
         """Updates an API key of the caller. Omitted fields stay unchanged.
 
@@ -10162,6 +10660,9 @@ class ApiKeysOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - permissions: Permissions of the key, as for a new key.
         - allowed_addresses: Addresses from which the key can be used. An empty list allows all.
         - expires_at: Time at which the key expires; null if it does not expire.
@@ -10177,8 +10678,10 @@ class ApiKeysOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -10200,6 +10703,7 @@ class ApiKeysOperations:
         api_key_id: ApiKeyId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an API key, which stops working at once. Deleting a key of another user requires `member:write`.
 
@@ -10209,6 +10713,9 @@ class ApiKeysOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10221,9 +10728,11 @@ class ApiKeysOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -10338,6 +10847,7 @@ class RolesOperations:
         permissions: Sequence[Permission],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         description: Optional[str] = None,
     ) -> Versioned[RoleDefinition]:
         """Creates or replaces a custom role. Its members have the new permissions at once, also on open connections. Nobody can
@@ -10350,6 +10860,9 @@ class RolesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - description: Purpose of the role.
         - permissions: Permissions that the role grants. The caller must have all of them.
         """
@@ -10364,9 +10877,11 @@ class RolesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[200, 201],
+            takes_key=True,
             body=gathered(
                 {
                     "permissions": permissions,
@@ -10385,6 +10900,7 @@ class RolesOperations:
         name: RoleName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a custom role. Fails with `CONFLICT` if a member has it, and for a predefined role.
 
@@ -10394,6 +10910,9 @@ class RolesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10406,9 +10925,11 @@ class RolesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -10720,6 +11241,7 @@ class SkillsOperations:
         self,
         *,
         skill_id: SkillId,
+        idempotency_key: Optional[str] = None,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
         files: Sequence[FileUpload],
@@ -10731,6 +11253,9 @@ class SkillsOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         """
@@ -10743,10 +11268,12 @@ class SkillsOperations:
             headers=gathered(
                 {},
                 {
+                    "idempotency-key": idempotency_key,
                     "if-match": if_match,
                     "if-none-match": if_none_match,
                 },
             ),
+            takes_key=True,
             files=files,
         )
         answer = await self._requester.request(request)
@@ -10758,6 +11285,7 @@ class SkillsOperations:
         skill_id: SkillId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a skill. It is removed from the workspace of a session when its agent starts the next time.
 
@@ -10767,6 +11295,9 @@ class SkillsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10779,9 +11310,11 @@ class SkillsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -10949,8 +11482,8 @@ class SearchOperations:
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
         meaning: Optional[bool] = None,
@@ -11016,8 +11549,8 @@ class SearchOperations:
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         limit: Optional[int] = None,
         meaning: Optional[bool] = None,
         relax: Optional[bool] = None,
@@ -11057,8 +11590,8 @@ class SearchOperations:
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         limit: Optional[int] = None,
     ) -> SearchSuggestions:
         """Completes the last word of a query, from two characters on, by the words of the newest results.
@@ -11265,6 +11798,7 @@ class SignInProvidersOperations:
         name: SignInProviderName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a single sign-on provider, and ends all sessions that began there.
 
@@ -11274,6 +11808,9 @@ class SignInProvidersOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11286,9 +11823,11 @@ class SignInProvidersOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -11322,6 +11861,7 @@ class DirectoriesOperations:
         name: SignInProviderName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         required: Optional[bool] = None,
         emergency_owner: Optional[UserId] = None,
         max_age_minutes: Optional[int] = None,
@@ -11350,6 +11890,9 @@ class DirectoriesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - required: Whether members must use single sign-on. It needs `emergencyOwner`. API keys are not affected. By default false.
         - emergency_owner: ID or email address of the owner who can sign in with a password or passkey although single sign-on is required, and whose role no
           group changes. If they cease to be an owner, the owner who joined first takes their place. Responses have the ID.
@@ -11371,8 +11914,10 @@ class DirectoriesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -11428,10 +11973,17 @@ class DirectoriesOperations:
         self,
         *,
         name: SignInProviderName,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes the SCIM token. Members, and what the directory has sent, stay. Fails with `NOT_FOUND` if there is none. Only owners can do this.
 
         `DELETE /api/v1/sign-in-providers/{name}/scim-token`. Requires `tenant:admin`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11439,7 +11991,14 @@ class DirectoriesOperations:
             path_parameters={
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -11599,6 +12158,7 @@ class CredentialsOperations:
         name: CredentialName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a credential. Running agents keep its value until their turn ends.
 
@@ -11608,6 +12168,9 @@ class CredentialsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11620,9 +12183,11 @@ class CredentialsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -11744,6 +12309,7 @@ class PersonalCredentialsOperations:
         name: CredentialName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a credential of the caller. A running turn keeps its value until it ends.
 
@@ -11753,6 +12319,9 @@ class PersonalCredentialsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11765,9 +12334,11 @@ class PersonalCredentialsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -11943,10 +12514,17 @@ class PersonalSignedInAgentsOperations:
         self,
         *,
         agent_type: AgentType,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Signs the caller out of an agent. Deletes the stored sign-in, without revoking it at the provider.
 
         `DELETE /api/v1/me/signed-in-agents/{agentType}`. Requires `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11954,7 +12532,14 @@ class PersonalSignedInAgentsOperations:
             path_parameters={
                 "agentType": agent_type,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -12016,10 +12601,17 @@ class SignedInAgentsOperations:
         self,
         *,
         agent_type: AgentType,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Signs an agent out. Deletes the sign-in that the list has, without revoking it at the provider.
 
         `DELETE /api/v1/signed-in-agents/{agentType}`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12027,7 +12619,14 @@ class SignedInAgentsOperations:
             path_parameters={
                 "agentType": agent_type,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -12035,11 +12634,18 @@ class SignedInAgentsOperations:
         self,
         *,
         agent_type: AgentType,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Makes an unused sign-in the caller's personal one in their tenant. Fails with `FORBIDDEN` if the operators' journal shows that somebody
         else has made it. Fails with `CONFLICT` if the caller has a personal sign-in of the agent, and in development mode.
 
         `POST /api/v1/signed-in-agents/{agentType}/claim`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -12047,7 +12653,14 @@ class SignedInAgentsOperations:
             path_parameters={
                 "agentType": agent_type,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -12144,10 +12757,17 @@ class InvitationsOperations:
         self,
         *,
         invitation_id: InvitationId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an invitation, which can no longer be accepted. Fails with `NOT_FOUND` if it does not exist or was accepted.
 
         `DELETE /api/v1/invitations/{invitationId}`. Requires `member:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12155,7 +12775,14 @@ class InvitationsOperations:
             path_parameters={
                 "invitationId": invitation_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -12389,6 +13016,7 @@ class IntegrationsOperations:
         integration: IntegrationName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Disconnects a service and deletes its secrets. Fails with `NOT_FOUND` if it is not connected.
 
@@ -12398,6 +13026,9 @@ class IntegrationsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12410,9 +13041,11 @@ class IntegrationsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -12526,6 +13159,7 @@ class WebhooksOperations:
         webhook_id: WebhookId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         url: Optional[WebhookUrl] = None,
         types: Optional[EntryTypePrefixes] = None,
         description: Union[Optional[WebhookDescription], Unset] = UNSET,
@@ -12539,6 +13173,9 @@ class WebhooksOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - description: New description; null to remove it.
         - enabled: Whether the endpoint receives new entries. Entries that are written while it is disabled are not sent later.
         """
@@ -12553,8 +13190,10 @@ class WebhooksOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -12576,6 +13215,7 @@ class WebhooksOperations:
         webhook_id: WebhookId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a webhook with its deliveries.
 
@@ -12585,6 +13225,9 @@ class WebhooksOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12597,9 +13240,11 @@ class WebhooksOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -12883,6 +13528,7 @@ class TenantsOperations:
         tenant_id: TenantId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[TenantName] = None,
         note: Optional[TenantNote] = None,
     ) -> Versioned[Tenant]:
@@ -12894,6 +13540,9 @@ class TenantsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "PATCH",
@@ -12906,8 +13555,10 @@ class TenantsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -13136,6 +13787,7 @@ class FlagsOperations:
         flags: Sequence[Flag],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[FlagSet]:
         """Replaces all flags. They apply at once, and connected clients receive `flags_changed`. Fails with `INVALID_MESSAGE` if two flags have
         the same name, or if a flag is both on and off for a tenant.
@@ -13146,6 +13798,9 @@ class FlagsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - flags: Flags with different names. Responses order them by name.
         """
         request = Request(
@@ -13156,8 +13811,10 @@ class FlagsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "flags": flags,
             },
@@ -13585,8 +14242,8 @@ class BillingOperations:
         kind: Optional[LedgerEntryKind] = None,
         session_id: Optional[SessionId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
     ) -> LedgerPage:
         """Lists the entries of the ledger, newest first.
 
@@ -13629,8 +14286,8 @@ class BillingOperations:
         kind: Optional[LedgerEntryKind] = None,
         session_id: Optional[SessionId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
     ) -> AsyncIterator[LedgerEntry]:
         """Iterates over all items of `ledger` and loads pages on demand. `limit` is the page size."""
         request = Request(
@@ -13656,8 +14313,8 @@ class BillingOperations:
         kind: Optional[LedgerEntryKind] = None,
         session_id: Optional[SessionId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
     ) -> AsyncIterator[bytes]:
         """Downloads the ledger as CSV with a header line, oldest entry first. An apostrophe precedes what a spreadsheet would take for a formula.
 
@@ -13874,6 +14531,7 @@ class BillingOperations:
         *,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         tenant: Optional[SpendingLimits] = None,
         each_member: Optional[SpendingLimits] = None,
         members: Optional[Mapping[str, SpendingLimits]] = None,
@@ -13891,6 +14549,9 @@ class BillingOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - tenant: Limits for the tenant as a whole.
         - each_member: Default limits of each member.
         - members: Limits for certain members, by user ID. Each amount replaces only the same amount of `eachMember`. At most `memberLimits`.
@@ -13907,8 +14568,10 @@ class BillingOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -14080,6 +14743,7 @@ class AutomationsOperations:
         self,
         *,
         triggers: AutomationTriggers,
+        idempotency_key: Optional[str] = None,
         count: Optional[int] = None,
     ) -> PlannedRuns:
         """Returns the times at which triggers would start runs if they were set now. Creates nothing.
@@ -14088,11 +14752,21 @@ class AutomationsOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - count: Number of times.
         """
         request = Request(
             "POST",
             "/api/v1/automations/preview",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {
                     "triggers": triggers,
@@ -14228,6 +14902,7 @@ class AutomationsOperations:
         automation_id: AutomationId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an automation with its runs, and stops those that have not ended. For automations of others, requires `automation:manage`.
 
@@ -14237,6 +14912,9 @@ class AutomationsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -14249,9 +14927,11 @@ class AutomationsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -15587,6 +16267,7 @@ class PairedDevicesOperations:
         self,
         *,
         paired_device_id: PairedDeviceId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes a paired device. Closes its connections, ends its push messages, and stops what it has started:
         - the turns that it has sent, steered or edited, also queued ones
@@ -15596,6 +16277,12 @@ class PairedDevicesOperations:
         The automations that it has created, changed or resumed are paused, and their runs are cancelled.
 
         `DELETE /api/v1/paired-devices/{pairedDeviceId}`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -15603,7 +16290,14 @@ class PairedDevicesOperations:
             path_parameters={
                 "pairedDeviceId": paired_device_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 

@@ -7,6 +7,7 @@ from collections.abc import (
     Mapping,
     Sequence,
 )
+from datetime import datetime
 from typing import (
     Any,
     Literal,
@@ -440,8 +441,8 @@ class SyncAuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         search: Optional[str] = None,
         order: Optional[EntryOrder] = None,
         diff: Optional[bool] = None,
@@ -496,8 +497,8 @@ class SyncAuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         search: Optional[str] = None,
         order: Optional[EntryOrder] = None,
         diff: Optional[bool] = None,
@@ -529,8 +530,8 @@ class SyncAuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         search: Optional[str] = None,
         order: Optional[EntryOrder] = None,
         diff: Optional[bool] = None,
@@ -568,8 +569,8 @@ class SyncAuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         search: Optional[str] = None,
         format: Optional[Literal["jsonl", "csv"]] = None,
     ) -> Generator[bytes, None, None]:
@@ -619,8 +620,8 @@ class SyncJournalOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         order: Optional[EntryOrder] = None,
     ) -> JournalPage:
         """Returns the entries of the tenant's journal, or streams them. Callers without `audit:read` receive only entries about sessions. A page
@@ -681,8 +682,8 @@ class SyncJournalOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         order: Optional[EntryOrder] = None,
     ) -> Generator[JournalEntry, None, None]:
         """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
@@ -710,8 +711,8 @@ class SyncJournalOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         order: Optional[EntryOrder] = None,
         last_event_id: Optional[JournalPosition] = None,
     ) -> Generator[ServerSentEvent[JournalStreamEvent], None, None]:
@@ -920,6 +921,7 @@ class SyncSessionsOperations:
         session_id: SessionId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[SessionName] = None,
         visibility: Optional[SessionVisibility] = None,
         project_id: Union[Optional[ProjectId], Unset] = UNSET,
@@ -933,6 +935,9 @@ class SyncSessionsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - name: New name of the session.
         - visibility: New audience. Requires `session:manage` for a session of another user. People who cannot see the session any longer receive
           `session_deleted`. `private` fails with `INVALID_STATE` if a shared thread in Slack or Linear shows the session. The attempts of
@@ -951,8 +956,10 @@ class SyncSessionsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -974,6 +981,7 @@ class SyncSessionsOperations:
         session_id: SessionId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a session with its log, workspace and configuration. A running turn is stopped. For its creator, `session:delete_own` suffices.
 
@@ -983,6 +991,9 @@ class SyncSessionsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -995,9 +1006,11 @@ class SyncSessionsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -1696,15 +1709,32 @@ class SyncPreparedSessionOperations:
         )
         self._requester.request(request)
 
-    def discard(self) -> None:
+    def discard(
+        self,
+        *,
+        idempotency_key: Optional[str] = None,
+    ) -> None:
         """Discards the caller's prepared session before it expires. Also succeeds if there is none.
 
         `DELETE /api/v1/prepared-session`. Requires `session:create`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
             "/api/v1/prepared-session",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -2279,6 +2309,7 @@ class SyncSessionInvitationsOperations:
         *,
         session_id: SessionId,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Session]:
         """Invites a member of the tenant to a session. While it is private, they can do in it what their role permits. Has no effect if they are
         invited already. Requires `session:manage` for a session of another user. Fails with `CONFLICT` if `members` is full. The member
@@ -2289,6 +2320,9 @@ class SyncSessionInvitationsOperations:
         Arguments:
 
         - user_id: ID or email address of the member.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "PUT",
@@ -2297,6 +2331,13 @@ class SyncSessionInvitationsOperations:
                 "sessionId": session_id,
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -2306,6 +2347,7 @@ class SyncSessionInvitationsOperations:
         *,
         session_id: SessionId,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a user from the `members` of a session. In a private session, their connections receive `session_deleted`, and their streams,
         terminals and previews end. Everybody can remove themselves; removing others requires the same permissions as inviting them.
@@ -2315,6 +2357,9 @@ class SyncSessionInvitationsOperations:
         Arguments:
 
         - user_id: ID or email address of the member.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -2323,7 +2368,14 @@ class SyncSessionInvitationsOperations:
                 "sessionId": session_id,
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -2384,6 +2436,7 @@ class SyncPrivateSessionsOperations:
         self,
         *,
         private_session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Session]:
         """Opens a private session of another user. Adds the caller to its `members`, where its creator sees them, and records `session.opened` in
         the audit log. Has no effect if the caller can see the session already. For an attempt of a comparison,
@@ -2394,6 +2447,9 @@ class SyncPrivateSessionsOperations:
         Arguments:
 
         - private_session_id: ID of the session.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -2401,6 +2457,13 @@ class SyncPrivateSessionsOperations:
             path_parameters={
                 "privateSessionId": private_session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -2435,6 +2498,7 @@ class SyncSessionQueueOperations:
         *,
         session_id: SessionId,
         turn_id: TurnId,
+        idempotency_key: Optional[str] = None,
         text: Optional[Prompt] = None,
         position: Optional[int] = None,
     ) -> TurnReceipt:
@@ -2444,6 +2508,9 @@ class SyncSessionQueueOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - text: New prompt.
         - position: New position in the queue, starting at 1. A position beyond the end moves the turn to the end.
         """
@@ -2454,6 +2521,13 @@ class SyncSessionQueueOperations:
                 "sessionId": session_id,
                 "turnId": turn_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -2471,10 +2545,17 @@ class SyncSessionQueueOperations:
         *,
         session_id: SessionId,
         turn_id: TurnId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Withdraws a queued turn, and releases its credits. Fails with `TURN_NOT_QUEUED` if it has started in the meantime.
 
         `DELETE /api/v1/sessions/{sessionId}/queue/{turnId}`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -2483,7 +2564,14 @@ class SyncSessionQueueOperations:
                 "sessionId": session_id,
                 "turnId": turn_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -2496,6 +2584,7 @@ class SyncSessionPausesOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
         agent_type: Optional[AgentType] = None,
     ) -> None:
         """Continues a paused session now: first the interrupted work, then the queued turns. Fails with `INVALID_STATE` if the session is not
@@ -2505,6 +2594,9 @@ class SyncSessionPausesOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - agent_type: Agent that takes over the files, with excerpts of the conversation as its summary. By default the agent stays.
         """
         request = Request(
@@ -2513,7 +2605,14 @@ class SyncSessionPausesOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -2527,11 +2626,18 @@ class SyncSessionPausesOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Ends a pause without continuing: withdraws the interrupted work and all queued turns. Fails with `INVALID_STATE` if the session is not
         paused.
 
         `POST /api/v1/sessions/{sessionId}/pause/stop`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -2539,7 +2645,14 @@ class SyncSessionPausesOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -2553,6 +2666,7 @@ class SyncLimitChoicesOperations:
         *,
         agent_type: AgentType,
         action: Literal["wait", "ask", "switch"],
+        idempotency_key: Optional[str] = None,
         to: Optional[AgentType] = None,
     ) -> LimitChoice:
         """Sets the caller's standing choice for a usage limit of an agent. It applies to their turns, except in the sessions of automations,
@@ -2562,6 +2676,9 @@ class SyncLimitChoicesOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - action: `wait`: continue when the limit resets. `ask`: continue only on request. `switch`: let another agent take over.
         - to: The agent that takes over. Required with `switch`, and not permitted otherwise.
         """
@@ -2571,6 +2688,13 @@ class SyncLimitChoicesOperations:
             path_parameters={
                 "agentType": agent_type,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {
                     "action": action,
@@ -2613,6 +2737,7 @@ class SyncSessionSettingsOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
         mode_id: Optional[str] = None,
         options: Optional[Mapping[str, Union[OptionValue, bool]]] = None,
         reset: Optional[bool] = None,
@@ -2624,6 +2749,9 @@ class SyncSessionSettingsOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - mode_id: ID of the new mode.
         - options: New values of options, by option ID.
         - reset: True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are
@@ -2635,6 +2763,13 @@ class SyncSessionSettingsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -2679,6 +2814,7 @@ class SyncSessionValuesOperations:
         values: Mapping[str, Any],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[SessionValueSet]:
         """Sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. `If-Match` works as it
         does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
@@ -2702,6 +2838,9 @@ class SyncSessionValuesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - values: Values of any JSON type. Each key is a `ConfigKey`, and the limit `configPatchKeys` applies to a request. In a request, null deletes a
           key, and omitted keys stay unchanged.
         """
@@ -2716,8 +2855,10 @@ class SyncSessionValuesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "values": values,
             },
@@ -3353,10 +3494,17 @@ class SyncSessionProcessesOperations:
         *,
         session_id: SessionId,
         process_id: ProcessId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Ends a process as if its terminal were closed, and removes it from the list. For the agent, it responds once the session has the turns.
 
         `DELETE /api/v1/sessions/{sessionId}/processes/{processId}`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -3365,7 +3513,14 @@ class SyncSessionProcessesOperations:
                 "sessionId": session_id,
                 "processId": process_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -3534,6 +3689,7 @@ class SyncRepositoriesOperations:
         repository_id: RepositoryId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[RepositoryTitle] = None,
         location: Optional[str] = None,
         credential: Union[Optional[CredentialName], Unset] = UNSET,
@@ -3563,6 +3719,9 @@ class SyncRepositoriesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - name: New display name.
         - location: New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
           deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
@@ -3610,8 +3769,10 @@ class SyncRepositoriesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -3648,6 +3809,7 @@ class SyncRepositoriesOperations:
         repository_id: RepositoryId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
         or deliver. While projects or automations use it, the request fails with `CONFLICT`, which names them.
@@ -3660,6 +3822,9 @@ class SyncRepositoriesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -3672,9 +3837,11 @@ class SyncRepositoriesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -3902,11 +4069,18 @@ class SyncRepositorySetupsOperations:
         self,
         *,
         repository_id: RepositoryId,
+        idempotency_key: Optional[str] = None,
     ) -> SetupFile:
         """Returns the saved settings as `diminuendo.json`, and writes that file into a folder. It is not committed. Fails with `CONFLICT` if the
         present file is invalid, or has settings that nobody has reviewed.
 
         `POST /api/v1/repositories/{repositoryId}/setup/file`. Requires `integration:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -3914,6 +4088,13 @@ class SyncRepositorySetupsOperations:
             path_parameters={
                 "repositoryId": repository_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = self._requester.request(request)
         body: SetupFile = answer.body
@@ -3976,6 +4157,7 @@ class SyncPermissionRulesOperations:
         self,
         *,
         rule_id: Uuid,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Withdraws a permission rule of the caller. It ends at once, also in running turns.
 
@@ -3984,6 +4166,9 @@ class SyncPermissionRulesOperations:
         Arguments:
 
         - rule_id: ID of the rule.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -3991,7 +4176,14 @@ class SyncPermissionRulesOperations:
             path_parameters={
                 "ruleId": rule_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -4037,12 +4229,19 @@ class SyncSessionHostGrantsOperations:
         session_id: SessionId,
         host: HostAndPort,
         scope: HostGrantScope,
+        idempotency_key: Optional[str] = None,
     ) -> HostGrant:
         """Permits a host for the session or its repository, also for running programs. The scope `repository` also needs `integration:manage`.
         Fails with `FORBIDDEN` for an API key, because an agent may hold one, and with `CONFLICT` if the grant exists. Fails with
         `INVALID_STATE` if the operator or the restrictions of the session exclude the host, if there is no repository, and beyond `hostGrants`.
 
         `POST /api/v1/sessions/{sessionId}/host-grants`. Requires `session:write` and `host:grant`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -4050,7 +4249,14 @@ class SyncSessionHostGrantsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[201],
+            takes_key=True,
             body={
                 "host": host,
                 "scope": scope,
@@ -4065,6 +4271,7 @@ class SyncSessionHostGrantsOperations:
         *,
         session_id: SessionId,
         grant_id: Uuid,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes a host grant with the scope `session`. New connections fail at once, and open ones are closed.
 
@@ -4073,6 +4280,9 @@ class SyncSessionHostGrantsOperations:
         Arguments:
 
         - grant_id: ID of the grant.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4081,7 +4291,14 @@ class SyncSessionHostGrantsOperations:
                 "sessionId": session_id,
                 "grantId": grant_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -4142,6 +4359,7 @@ class SyncHostGrantsOperations:
         self,
         *,
         grant_id: Uuid,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes a host grant of a repository. New connections fail at once, and open ones are closed.
 
@@ -4150,6 +4368,9 @@ class SyncHostGrantsOperations:
         Arguments:
 
         - grant_id: ID of the grant.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4157,7 +4378,14 @@ class SyncHostGrantsOperations:
             path_parameters={
                 "grantId": grant_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -5080,11 +5308,18 @@ class SyncSessionPullRequestsOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> SessionPullRequest:
         """Turns off the automatic merge of the session's pull request at its server. Succeeds without a change if it is off. Fails with
         `INVALID_STATE` if the pull request is not open.
 
         `DELETE /api/v1/sessions/{sessionId}/pull-request/auto-merge`. Requires `session:write` and `credential:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -5092,6 +5327,13 @@ class SyncSessionPullRequestsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = self._requester.request(request)
         body: SessionPullRequest = answer.body
@@ -5239,12 +5481,19 @@ class SyncSessionPullRequestsOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> SessionPullRequest:
         """Deletes the branch of the session's merged pull request at its server. Succeeds without a change if it is deleted already. Fails with
         `INVALID_STATE` if the pull request is not merged or the branch is not the session's, and with `CONFLICT` if the branch has newer commits
         or another open pull request.
 
         `DELETE /api/v1/sessions/{sessionId}/pull-request/branch`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -5252,6 +5501,13 @@ class SyncSessionPullRequestsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = self._requester.request(request)
         body: SessionPullRequest = answer.body
@@ -5267,6 +5523,7 @@ class SyncSessionBranchNamesOperations:
         *,
         session_id: SessionId,
         name: GitReference,
+        idempotency_key: Optional[str] = None,
     ) -> BranchName:
         """Renames the session's branch, in its clone and in `source.branch`. What was pushed or delivered before keeps its name, and pushes go to
         the branch of an open pull request until that is merged or closed. Fails with `INVALID_STATE` if the session has no `source`,
@@ -5282,6 +5539,9 @@ class SyncSessionBranchNamesOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - name: Name under which the session's work is pushed, proposed and delivered.
         """
         request = Request(
@@ -5290,6 +5550,13 @@ class SyncSessionBranchNamesOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body={
                 "name": name,
             },
@@ -6785,6 +7052,7 @@ class SyncFilesOperations:
         self,
         *,
         file_id: FileId,
+        idempotency_key: Optional[str] = None,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
         permanent: Optional[bool] = None,
@@ -6797,6 +7065,9 @@ class SyncFilesOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - permanent: Remove the file at once and free its quota, also if it is deleted already. It cannot be restored.
@@ -6816,11 +7087,13 @@ class SyncFilesOperations:
             headers=gathered(
                 {},
                 {
+                    "idempotency-key": idempotency_key,
                     "if-match": if_match,
                     "if-none-match": if_none_match,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -7153,6 +7426,7 @@ class SyncUploadsOperations:
         *,
         upload_id: FileId,
         tus_resumable: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Discards an upload, and frees its quota. With `file:manage`, also that of another user. The file of a finished upload stays.
 
@@ -7161,6 +7435,9 @@ class SyncUploadsOperations:
         Arguments:
 
         - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7172,9 +7449,11 @@ class SyncUploadsOperations:
                 {},
                 {
                     "tus-resumable": tus_resumable,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -7424,6 +7703,7 @@ class SyncAgentsOperations:
         agent_type: AgentType,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its price is removed if the caller has `billing:write`, and
         otherwise applies to the next agent of that type. Its sessions stay readable, and their next turns fail with `AGENT_NOT_FOUND`.
@@ -7436,6 +7716,9 @@ class SyncAgentsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7448,9 +7731,11 @@ class SyncAgentsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -7651,6 +7936,7 @@ class SyncAgentProgramsOperations:
         *,
         program_id: str,
         version: ProgramVersion,
+        idempotency_key: Optional[str] = None,
     ) -> ProgramInstallation:
         """Starts to install a version of a program for all tenants. List the programs until its `installation` has ended. Agents that start
         afterwards run this version, until a release of the gateway tests a newer one. Running agents keep theirs. Fails with `CONFLICT`
@@ -7661,6 +7947,9 @@ class SyncAgentProgramsOperations:
         Arguments:
 
         - program_id: The `id` of a listed program, for example `claude-code`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - version: Version of the program's package.
         """
         request = Request(
@@ -7669,7 +7958,14 @@ class SyncAgentProgramsOperations:
             path_parameters={
                 "programId": program_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[202],
+            takes_key=True,
             body={
                 "version": version,
             },
@@ -7836,10 +8132,17 @@ class SyncSessionMcpServersOperations:
         *,
         session_id: SessionId,
         name: McpServerName,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes an MCP server of a session. A running agent is shut down after its turn. Fails with `NOT_FOUND` for a server of the agent.
 
         `DELETE /api/v1/sessions/{sessionId}/mcp-servers/{name}`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7848,7 +8151,14 @@ class SyncSessionMcpServersOperations:
                 "sessionId": session_id,
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -7967,10 +8277,17 @@ class SyncAgentMcpServersOperations:
         *,
         agent_type: AgentType,
         name: McpServerName,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes an MCP server of an agent. Running agents keep it until they end. Fails with `NOT_FOUND` for a server of the agents file.
 
         `DELETE /api/v1/agents/{agentType}/mcp-servers/{name}`. Requires `config:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7979,7 +8296,14 @@ class SyncAgentMcpServersOperations:
                 "agentType": agent_type,
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -8128,6 +8452,7 @@ class SyncMcpServersOperations:
         name: McpServerName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes an MCP server of the tenant. From their next turn on, sessions run without it while no server has its name.
 
@@ -8137,6 +8462,9 @@ class SyncMcpServersOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8149,9 +8477,11 @@ class SyncMcpServersOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -8274,10 +8604,17 @@ class SyncMcpConnectionsOperations:
         self,
         *,
         name: McpServerName,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Disconnects an MCP server. Deletes the caller's tokens, also for running turns, and asks the authorization server to revoke them.
 
         `DELETE /api/v1/me/mcp-connections/{name}`. Requires `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8285,7 +8622,14 @@ class SyncMcpConnectionsOperations:
             path_parameters={
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -8326,6 +8670,7 @@ class SyncMeOperations:
         preferences: Mapping[str, Any],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Preferences]:
         """Updates the caller's preferences. Either all changes are applied or none. With `If-Match`, fails with `VERSION_CONFLICT` if
         the preferences have changed since. Exception: a key that `config/*` adds while the request is being processed can go
@@ -8337,6 +8682,9 @@ class SyncMeOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - preferences: New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
         """
         request = Request(
@@ -8347,8 +8695,10 @@ class SyncMeOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "preferences": preferences,
             },
@@ -8481,6 +8831,7 @@ class SyncMeOperations:
         device_id: DeviceId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a device and its configuration. Fails with `NOT_FOUND` if it does not exist.
 
@@ -8490,6 +8841,9 @@ class SyncMeOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8502,9 +8856,11 @@ class SyncMeOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -8595,6 +8951,7 @@ class SyncMembersOperations:
         *,
         user_id: UserId,
         role: RoleName,
+        idempotency_key: Optional[str] = None,
     ) -> Member:
         """Adds a member without an invitation. Fails with `CONFLICT` if the user is a member already.
 
@@ -8602,13 +8959,23 @@ class SyncMembersOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - user_id: ID of the user, or the email address of a former member.
         - role: Predefined or custom role.
         """
         request = Request(
             "POST",
             "/api/v1/members",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[201],
+            takes_key=True,
             body={
                 "userId": user_id,
                 "role": role,
@@ -8643,6 +9010,7 @@ class SyncMembersOperations:
         *,
         user_id: UserId,
         role: RoleName,
+        idempotency_key: Optional[str] = None,
     ) -> Member:
         """Gives a member another role. It applies at once, also to open connections.
 
@@ -8650,6 +9018,9 @@ class SyncMembersOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - role: Predefined or custom role.
         """
         request = Request(
@@ -8658,6 +9029,13 @@ class SyncMembersOperations:
             path_parameters={
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body={
                 "role": role,
             },
@@ -8727,6 +9105,7 @@ class SyncMembersOperations:
         *,
         user_id: UserId,
         successor: Optional[UserId] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a member. Closes their connections, and stops, deletes or transfers everything that acts in their name. Turns and terminals end
         within seconds, also if the gateway is restarted meanwhile. Sessions and files stay.
@@ -8757,6 +9136,9 @@ class SyncMembersOperations:
 
         - successor: Member who becomes the creator of the automations and webhooks, and must be permitted to create automations. By default the caller, or
           else the owner who joined first.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8770,7 +9152,14 @@ class SyncMembersOperations:
                     "successor": successor,
                 },
             ),
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -8778,6 +9167,7 @@ class SyncMembersOperations:
         self,
         *,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Erases the personal data of a former member. The tenant forgets their email address at once. A job deletes their preferences, devices and
         notifications, and their built-in account unless they are an operator or another tenant still knows them. What they wrote stays under their
@@ -8787,6 +9177,12 @@ class SyncMembersOperations:
         address remains in the registry's `-wal` file until that is overwritten. Backups are not changed.
 
         `DELETE /api/v1/members/{userId}/account`. Requires `member:delete`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8794,7 +9190,14 @@ class SyncMembersOperations:
             path_parameters={
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -9089,6 +9492,7 @@ class SyncTenantSettingsOperations:
         settings: Mapping[str, Any],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Settings]:
         """Updates the tenant's settings. Either all changes are applied or none. With `If-Match`, fails with `VERSION_CONFLICT` if the
         settings have changed since. Exception: a key that `config/*` adds while the request is being processed can go undetected.
@@ -9112,6 +9516,9 @@ class SyncTenantSettingsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - settings: New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
         """
         request = Request(
@@ -9122,8 +9529,10 @@ class SyncTenantSettingsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "settings": settings,
             },
@@ -9139,6 +9548,7 @@ class SyncRetentionOperations:
     def preview(
         self,
         *,
+        idempotency_key: Optional[str] = None,
         policy: Optional[RetentionPolicy] = None,
     ) -> RetentionPreview:
         """Returns the sessions that a retention policy of the tenant would archive or delete now. Changes nothing.
@@ -9147,11 +9557,21 @@ class SyncRetentionOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - policy: Policy to preview. By default the saved one.
         """
         request = Request(
             "POST",
             "/api/v1/retention/preview",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9167,6 +9587,7 @@ class SyncRetentionOperations:
         self,
         *,
         automation_id: AutomationId,
+        idempotency_key: Optional[str] = None,
         policy: Optional[RetentionPolicy] = None,
     ) -> RetentionPreview:
         """Returns the sessions that a retention policy of an automation would archive or delete now. Changes nothing.
@@ -9175,6 +9596,9 @@ class SyncRetentionOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - policy: Policy to preview. By default the saved one.
         """
         request = Request(
@@ -9183,6 +9607,13 @@ class SyncRetentionOperations:
             path_parameters={
                 "automationId": automation_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9328,6 +9759,7 @@ class SyncProjectsOperations:
         project_id: ProjectId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[ProjectName] = None,
         description: Optional[str] = None,
         metadata: Optional[Mapping[str, Any]] = None,
@@ -9344,6 +9776,9 @@ class SyncProjectsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - description: New description of the project.
         - metadata: Custom data of the client. Replaces the previous data as a whole.
         - agent_type: New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
@@ -9362,8 +9797,10 @@ class SyncProjectsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9388,6 +9825,7 @@ class SyncProjectsOperations:
         project_id: ProjectId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a project and its configuration. Its sessions are kept, including their `projectId`. While automations or integrations use it,
         the request fails with `CONFLICT`, which names them.
@@ -9398,6 +9836,9 @@ class SyncProjectsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9410,9 +9851,11 @@ class SyncProjectsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -9575,6 +10018,7 @@ class SyncRoomsOperations:
         room_id: RoomId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[RoomName] = None,
         description: Union[Optional[RoomDescription], Unset] = UNSET,
         max_size: Union[Optional[RoomCapacity], Unset] = UNSET,
@@ -9593,6 +10037,9 @@ class SyncRoomsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - description: New description; null to remove it.
         - max_size: New maximum number of people; null for no limit. People who are in the room stay.
         - visibility: New audience. People who may not see the room any longer receive `room_deleted`.
@@ -9612,8 +10059,10 @@ class SyncRoomsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9640,6 +10089,7 @@ class SyncRoomsOperations:
         room_id: RoomId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a room with its events. Its clients receive `room_deleted`. Requires `room:manage` for a room of another user; fails with
         `FORBIDDEN` for a predefined one.
@@ -9650,6 +10100,9 @@ class SyncRoomsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9662,9 +10115,11 @@ class SyncRoomsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -9673,12 +10128,19 @@ class SyncRoomsOperations:
         *,
         room_id: RoomId,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Room]:
         """Invites a member of the tenant to a room. Adds them to `members`, and sends the event `room.invited` with `roomId` and `name` to their
         inbox. Has no effect if they are invited already. Requires the same permissions as changing the room. Fails with `CONFLICT` if `members`
         is full.
 
         `PUT /api/v1/rooms/{roomId}/members/{userId}`. Requires `room:create`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "PUT",
@@ -9687,6 +10149,13 @@ class SyncRoomsOperations:
                 "roomId": room_id,
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -9696,11 +10165,18 @@ class SyncRoomsOperations:
         *,
         room_id: RoomId,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a user from the `members` of a room. In a private room, their connections receive `room_deleted`. Has no effect if they are not
         invited. Everybody can remove themselves; removing others requires the same permissions as changing the room.
 
         `DELETE /api/v1/rooms/{roomId}/members/{userId}`. Requires `room:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9709,7 +10185,14 @@ class SyncRoomsOperations:
                 "roomId": room_id,
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -10015,15 +10498,29 @@ class SyncRoomTokensOperations:
         self,
         *,
         visitor_id: VisitorId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes the room tokens of a visitor. Closes their connections and streams. Tokens that are issued afterwards are valid.
 
         `POST /api/v1/room-tokens/revoke`. Requires `room:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
             "/api/v1/room-tokens/revoke",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
             body={
                 "visitorId": visitor_id,
             },
@@ -10089,7 +10586,7 @@ class SyncApiKeysOperations:
         name: ApiKeyName,
         permissions: Sequence[Permission],
         allowed_addresses: Optional[Sequence[AddressRange]] = None,
-        expires_at: Optional[Instant] = None,
+        expires_at: Optional[Instant | datetime] = None,
     ) -> Versioned[ApiKeyWithSecret]:
         """Creates an API key. The response is not stored, so a repeated request creates another key. Fails with `CONFLICT` if the caller
         has `apiKeys` keys already.
@@ -10148,10 +10645,11 @@ class SyncApiKeysOperations:
         api_key_id: ApiKeyId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[ApiKeyName] = None,
         permissions: Optional[Sequence[Permission]] = None,
         allowed_addresses: Optional[Sequence[AddressRange]] = None,
-        expires_at: Union[Optional[Instant], Unset] = UNSET,
+        expires_at: Union[Optional[Instant] | datetime, Unset] = UNSET,
     ) -> Versioned[ApiKey]:
         """Updates an API key of the caller. Omitted fields stay unchanged.
 
@@ -10161,6 +10659,9 @@ class SyncApiKeysOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - permissions: Permissions of the key, as for a new key.
         - allowed_addresses: Addresses from which the key can be used. An empty list allows all.
         - expires_at: Time at which the key expires; null if it does not expire.
@@ -10176,8 +10677,10 @@ class SyncApiKeysOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -10199,6 +10702,7 @@ class SyncApiKeysOperations:
         api_key_id: ApiKeyId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an API key, which stops working at once. Deleting a key of another user requires `member:write`.
 
@@ -10208,6 +10712,9 @@ class SyncApiKeysOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10220,9 +10727,11 @@ class SyncApiKeysOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -10337,6 +10846,7 @@ class SyncRolesOperations:
         permissions: Sequence[Permission],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         description: Optional[str] = None,
     ) -> Versioned[RoleDefinition]:
         """Creates or replaces a custom role. Its members have the new permissions at once, also on open connections. Nobody can
@@ -10349,6 +10859,9 @@ class SyncRolesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - description: Purpose of the role.
         - permissions: Permissions that the role grants. The caller must have all of them.
         """
@@ -10363,9 +10876,11 @@ class SyncRolesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[200, 201],
+            takes_key=True,
             body=gathered(
                 {
                     "permissions": permissions,
@@ -10384,6 +10899,7 @@ class SyncRolesOperations:
         name: RoleName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a custom role. Fails with `CONFLICT` if a member has it, and for a predefined role.
 
@@ -10393,6 +10909,9 @@ class SyncRolesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10405,9 +10924,11 @@ class SyncRolesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -10719,6 +11240,7 @@ class SyncSkillsOperations:
         self,
         *,
         skill_id: SkillId,
+        idempotency_key: Optional[str] = None,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
         files: Sequence[FileUpload],
@@ -10730,6 +11252,9 @@ class SyncSkillsOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         """
@@ -10742,10 +11267,12 @@ class SyncSkillsOperations:
             headers=gathered(
                 {},
                 {
+                    "idempotency-key": idempotency_key,
                     "if-match": if_match,
                     "if-none-match": if_none_match,
                 },
             ),
+            takes_key=True,
             files=files,
         )
         answer = self._requester.request(request)
@@ -10757,6 +11284,7 @@ class SyncSkillsOperations:
         skill_id: SkillId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a skill. It is removed from the workspace of a session when its agent starts the next time.
 
@@ -10766,6 +11294,9 @@ class SyncSkillsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10778,9 +11309,11 @@ class SyncSkillsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -10948,8 +11481,8 @@ class SyncSearchOperations:
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
         meaning: Optional[bool] = None,
@@ -11015,8 +11548,8 @@ class SyncSearchOperations:
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         limit: Optional[int] = None,
         meaning: Optional[bool] = None,
         relax: Optional[bool] = None,
@@ -11056,8 +11589,8 @@ class SyncSearchOperations:
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
         limit: Optional[int] = None,
     ) -> SearchSuggestions:
         """Completes the last word of a query, from two characters on, by the words of the newest results.
@@ -11264,6 +11797,7 @@ class SyncSignInProvidersOperations:
         name: SignInProviderName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a single sign-on provider, and ends all sessions that began there.
 
@@ -11273,6 +11807,9 @@ class SyncSignInProvidersOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11285,9 +11822,11 @@ class SyncSignInProvidersOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -11321,6 +11860,7 @@ class SyncDirectoriesOperations:
         name: SignInProviderName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         required: Optional[bool] = None,
         emergency_owner: Optional[UserId] = None,
         max_age_minutes: Optional[int] = None,
@@ -11349,6 +11889,9 @@ class SyncDirectoriesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - required: Whether members must use single sign-on. It needs `emergencyOwner`. API keys are not affected. By default false.
         - emergency_owner: ID or email address of the owner who can sign in with a password or passkey although single sign-on is required, and whose role no
           group changes. If they cease to be an owner, the owner who joined first takes their place. Responses have the ID.
@@ -11370,8 +11913,10 @@ class SyncDirectoriesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -11427,10 +11972,17 @@ class SyncDirectoriesOperations:
         self,
         *,
         name: SignInProviderName,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes the SCIM token. Members, and what the directory has sent, stay. Fails with `NOT_FOUND` if there is none. Only owners can do this.
 
         `DELETE /api/v1/sign-in-providers/{name}/scim-token`. Requires `tenant:admin`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11438,7 +11990,14 @@ class SyncDirectoriesOperations:
             path_parameters={
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -11598,6 +12157,7 @@ class SyncCredentialsOperations:
         name: CredentialName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a credential. Running agents keep its value until their turn ends.
 
@@ -11607,6 +12167,9 @@ class SyncCredentialsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11619,9 +12182,11 @@ class SyncCredentialsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -11743,6 +12308,7 @@ class SyncPersonalCredentialsOperations:
         name: CredentialName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a credential of the caller. A running turn keeps its value until it ends.
 
@@ -11752,6 +12318,9 @@ class SyncPersonalCredentialsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11764,9 +12333,11 @@ class SyncPersonalCredentialsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -11942,10 +12513,17 @@ class SyncPersonalSignedInAgentsOperations:
         self,
         *,
         agent_type: AgentType,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Signs the caller out of an agent. Deletes the stored sign-in, without revoking it at the provider.
 
         `DELETE /api/v1/me/signed-in-agents/{agentType}`. Requires `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11953,7 +12531,14 @@ class SyncPersonalSignedInAgentsOperations:
             path_parameters={
                 "agentType": agent_type,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12015,10 +12600,17 @@ class SyncSignedInAgentsOperations:
         self,
         *,
         agent_type: AgentType,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Signs an agent out. Deletes the sign-in that the list has, without revoking it at the provider.
 
         `DELETE /api/v1/signed-in-agents/{agentType}`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12026,7 +12618,14 @@ class SyncSignedInAgentsOperations:
             path_parameters={
                 "agentType": agent_type,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12034,11 +12633,18 @@ class SyncSignedInAgentsOperations:
         self,
         *,
         agent_type: AgentType,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Makes an unused sign-in the caller's personal one in their tenant. Fails with `FORBIDDEN` if the operators' journal shows that somebody
         else has made it. Fails with `CONFLICT` if the caller has a personal sign-in of the agent, and in development mode.
 
         `POST /api/v1/signed-in-agents/{agentType}/claim`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -12046,7 +12652,14 @@ class SyncSignedInAgentsOperations:
             path_parameters={
                 "agentType": agent_type,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12143,10 +12756,17 @@ class SyncInvitationsOperations:
         self,
         *,
         invitation_id: InvitationId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an invitation, which can no longer be accepted. Fails with `NOT_FOUND` if it does not exist or was accepted.
 
         `DELETE /api/v1/invitations/{invitationId}`. Requires `member:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12154,7 +12774,14 @@ class SyncInvitationsOperations:
             path_parameters={
                 "invitationId": invitation_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12388,6 +13015,7 @@ class SyncIntegrationsOperations:
         integration: IntegrationName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Disconnects a service and deletes its secrets. Fails with `NOT_FOUND` if it is not connected.
 
@@ -12397,6 +13025,9 @@ class SyncIntegrationsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12409,9 +13040,11 @@ class SyncIntegrationsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12525,6 +13158,7 @@ class SyncWebhooksOperations:
         webhook_id: WebhookId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         url: Optional[WebhookUrl] = None,
         types: Optional[EntryTypePrefixes] = None,
         description: Union[Optional[WebhookDescription], Unset] = UNSET,
@@ -12538,6 +13172,9 @@ class SyncWebhooksOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - description: New description; null to remove it.
         - enabled: Whether the endpoint receives new entries. Entries that are written while it is disabled are not sent later.
         """
@@ -12552,8 +13189,10 @@ class SyncWebhooksOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -12575,6 +13214,7 @@ class SyncWebhooksOperations:
         webhook_id: WebhookId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a webhook with its deliveries.
 
@@ -12584,6 +13224,9 @@ class SyncWebhooksOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12596,9 +13239,11 @@ class SyncWebhooksOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12882,6 +13527,7 @@ class SyncTenantsOperations:
         tenant_id: TenantId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[TenantName] = None,
         note: Optional[TenantNote] = None,
     ) -> Versioned[Tenant]:
@@ -12893,6 +13539,9 @@ class SyncTenantsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "PATCH",
@@ -12905,8 +13554,10 @@ class SyncTenantsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -13135,6 +13786,7 @@ class SyncFlagsOperations:
         flags: Sequence[Flag],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[FlagSet]:
         """Replaces all flags. They apply at once, and connected clients receive `flags_changed`. Fails with `INVALID_MESSAGE` if two flags have
         the same name, or if a flag is both on and off for a tenant.
@@ -13145,6 +13797,9 @@ class SyncFlagsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - flags: Flags with different names. Responses order them by name.
         """
         request = Request(
@@ -13155,8 +13810,10 @@ class SyncFlagsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "flags": flags,
             },
@@ -13584,8 +14241,8 @@ class SyncBillingOperations:
         kind: Optional[LedgerEntryKind] = None,
         session_id: Optional[SessionId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
     ) -> LedgerPage:
         """Lists the entries of the ledger, newest first.
 
@@ -13628,8 +14285,8 @@ class SyncBillingOperations:
         kind: Optional[LedgerEntryKind] = None,
         session_id: Optional[SessionId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
     ) -> Generator[LedgerEntry, None, None]:
         """Iterates over all items of `ledger` and loads pages on demand. `limit` is the page size."""
         request = Request(
@@ -13655,8 +14312,8 @@ class SyncBillingOperations:
         kind: Optional[LedgerEntryKind] = None,
         session_id: Optional[SessionId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant] = None,
-        to: Optional[Instant] = None,
+        from_: Optional[Instant | datetime] = None,
+        to: Optional[Instant | datetime] = None,
     ) -> Generator[bytes, None, None]:
         """Downloads the ledger as CSV with a header line, oldest entry first. An apostrophe precedes what a spreadsheet would take for a formula.
 
@@ -13873,6 +14530,7 @@ class SyncBillingOperations:
         *,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         tenant: Optional[SpendingLimits] = None,
         each_member: Optional[SpendingLimits] = None,
         members: Optional[Mapping[str, SpendingLimits]] = None,
@@ -13890,6 +14548,9 @@ class SyncBillingOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - tenant: Limits for the tenant as a whole.
         - each_member: Default limits of each member.
         - members: Limits for certain members, by user ID. Each amount replaces only the same amount of `eachMember`. At most `memberLimits`.
@@ -13906,8 +14567,10 @@ class SyncBillingOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -14079,6 +14742,7 @@ class SyncAutomationsOperations:
         self,
         *,
         triggers: AutomationTriggers,
+        idempotency_key: Optional[str] = None,
         count: Optional[int] = None,
     ) -> PlannedRuns:
         """Returns the times at which triggers would start runs if they were set now. Creates nothing.
@@ -14087,11 +14751,21 @@ class SyncAutomationsOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         - count: Number of times.
         """
         request = Request(
             "POST",
             "/api/v1/automations/preview",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {
                     "triggers": triggers,
@@ -14227,6 +14901,7 @@ class SyncAutomationsOperations:
         automation_id: AutomationId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an automation with its runs, and stops those that have not ended. For automations of others, requires `automation:manage`.
 
@@ -14236,6 +14911,9 @@ class SyncAutomationsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -14248,9 +14926,11 @@ class SyncAutomationsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -15586,6 +16266,7 @@ class SyncPairedDevicesOperations:
         self,
         *,
         paired_device_id: PairedDeviceId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes a paired device. Closes its connections, ends its push messages, and stops what it has started:
         - the turns that it has sent, steered or edited, also queued ones
@@ -15595,6 +16276,12 @@ class SyncPairedDevicesOperations:
         The automations that it has created, changed or resumed are paused, and their runs are cancelled.
 
         `DELETE /api/v1/paired-devices/{pairedDeviceId}`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -15602,7 +16289,14 @@ class SyncPairedDevicesOperations:
             path_parameters={
                 "pairedDeviceId": paired_device_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 

@@ -3720,6 +3720,11 @@ class AnswerQuestion(TypedDict):
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
     sessionId: SessionId
+    idempotencyKey: NotRequired[str]
+    """Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+    and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+    gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+    """
     requestId: RequestId
     """Question or permission request to answer."""
     answers: NotRequired[dict[str, Any]]
@@ -3879,6 +3884,11 @@ class ArchiveSession(TypedDict):
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
     sessionId: SessionId
+    idempotencyKey: NotRequired[str]
+    """Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+    and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+    gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+    """
 
 
 class ArchivedMember(TypedDict):
@@ -5048,6 +5058,11 @@ class ChangeQueuedTurn(TypedDict):
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
     sessionId: SessionId
+    idempotencyKey: NotRequired[str]
+    """Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+    and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+    gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+    """
     turnId: TurnId
     """The queued turn."""
     text: NotRequired[Prompt]
@@ -5695,6 +5710,11 @@ class CreateSession(TypedDict):
     type: Literal["create_session"]
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
+    idempotencyKey: NotRequired[str]
+    """Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+    and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+    gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+    """
     agentType: NotRequired[AgentType]
     """Type of agent to run, as listed in the agent catalogue. Fails with `AGENT_NOT_FOUND` if unknown. Required unless the
     project has a default.
@@ -5828,6 +5848,11 @@ class DeleteSession(TypedDict):
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
     sessionId: SessionId
+    idempotencyKey: NotRequired[str]
+    """Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+    and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+    gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+    """
 
 
 DeliveryKind: TypeAlias = Literal[
@@ -7920,6 +7945,11 @@ class ManageMembers(TypedDict):
     type: Literal["manage_members"]
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
+    idempotencyKey: NotRequired[str]
+    """Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+    and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+    gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+    """
     action: Literal["list", "add", "set_role", "remove"]
     """Operation to perform. `list` changes nothing."""
     userId: NotRequired[UserId]
@@ -9846,6 +9876,11 @@ class RenameSession(TypedDict):
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
     sessionId: SessionId
+    idempotencyKey: NotRequired[str]
+    """Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+    and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+    gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+    """
     name: SessionName
     """New display name of the session."""
 
@@ -10094,6 +10129,11 @@ class RestoreFile(TypedDict):
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
     sessionId: SessionId
+    idempotencyKey: NotRequired[str]
+    """Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+    and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+    gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+    """
     path: str
     """Path of the file, relative to the workspace."""
     iteration: Iteration
@@ -10300,6 +10340,11 @@ class RewindSession(TypedDict):
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
     sessionId: SessionId
+    idempotencyKey: NotRequired[str]
+    """Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+    and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+    gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+    """
     turnId: TurnId
     """First turn to rewind."""
     confirm: NotRequired[bool]
@@ -11077,6 +11122,11 @@ class SetMode(TypedDict):
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
     sessionId: SessionId
+    idempotencyKey: NotRequired[str]
+    """Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+    and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+    gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+    """
     modeId: str
     """The new mode, one of those in `settings.updated`."""
 
@@ -11090,6 +11140,11 @@ class SetOption(TypedDict):
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
     sessionId: SessionId
+    idempotencyKey: NotRequired[str]
+    """Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+    and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+    gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+    """
     optionId: str
     """The option, one of those in `settings.updated`."""
     value: Union[OptionValue, bool]
@@ -11330,6 +11385,11 @@ class StartConversation(TypedDict):
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
     sessionId: SessionId
+    idempotencyKey: NotRequired[str]
+    """Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+    and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+    gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+    """
     summary: NotRequired[ConversationSummary]
     """Summary that the agent receives in place of the earlier turns. By default it receives nothing of them."""
     agentType: NotRequired[AgentType]
@@ -11364,6 +11424,11 @@ class Steer(TypedDict):
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
     sessionId: SessionId
+    idempotencyKey: NotRequired[str]
+    """Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+    and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+    gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+    """
     content: Prompt
     """Guidance for the agent."""
 
@@ -11387,6 +11452,11 @@ class StopTurn(TypedDict):
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
     sessionId: SessionId
+    idempotencyKey: NotRequired[str]
+    """Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+    and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+    gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+    """
 
 
 class StorageKinds(TypedDict):
@@ -11876,6 +11946,11 @@ class UnarchiveSession(TypedDict):
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
     sessionId: SessionId
+    idempotencyKey: NotRequired[str]
+    """Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+    and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+    gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+    """
 
 
 class UnwatchSessions(TypedDict):
@@ -12151,6 +12226,8 @@ class Welcome(TypedDict):
     """All protocol versions that the server supports."""
     requiresAuth: bool
     """True if the client must send `authenticate` first; false if the upgrade request has already authenticated it."""
+    idempotencyKeys: NotRequired[bool]
+    """True if the server supports the `idempotencyKey` of messages. Other servers ignore it, and would handle a repeated message twice."""
     server: ServerInfo
 
 
@@ -12164,6 +12241,11 @@ class WithdrawTurn(TypedDict):
     ref: NotRequired[Ref]
     """Correlation ID. The reply or error echoes it."""
     sessionId: SessionId
+    idempotencyKey: NotRequired[str]
+    """Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
+    and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
+    gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+    """
     turnId: TurnId
     """The queued turn."""
 
