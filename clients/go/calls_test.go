@@ -24,6 +24,16 @@ func TestInvalidArgumentsSendNothing(t *testing.T) {
 	equal(t, len(requests), 0)
 }
 
+func TestTimesAreSentInUTCWithMilliseconds(t *testing.T) {
+	client, requests := scripted(t, success(200, `{"items":[]}`))
+	instant := time.Date(2027, 3, 1, 1, 0, 0, 0, time.FixedZone("", 3600))
+	_, err := client.Journal.List(t.Context(), JournalListParams{From: &instant})
+	equal(t, err, nil)
+	equal(t, (<-requests).URL.Query().Get("from"), "2027-03-01T00:00:00.000Z")
+	body, _ := encode(NewAPIKey{ExpiresAt: &instant})
+	equal(t, strings.Contains(string(body), `"expiresAt":"2027-03-01T00:00:00.000Z"`), true)
+}
+
 func TestPagesAreLoadedOnDemand(t *testing.T) {
 	client, requests := scripted(t,
 		success(200, `{"items":[],"nextCursor":"a+"}`),

@@ -5,6 +5,7 @@ import io
 import os
 import ssl
 from collections.abc import AsyncIterator
+from datetime import datetime, timedelta, timezone
 from typing import Any
 
 import httpx
@@ -104,13 +105,32 @@ async def test_an_upload_whose_answer_was_lost_is_stored_once_and_can_be_sent_wi
 
 
 async def test_a_change_without_a_key_whose_answer_was_lost_is_not_made_again(gateway: GatewayProcess) -> None:
+    transport = Unreliable(1)
+    async with httpx.AsyncClient(transport=transport) as http:
+        with pytest.raises(ConnectionLostError):
+            await RestClient(gateway.url, http=http).api_keys.create(name="Lost", permissions=["session:read"])
+    assert len(transport.requests) == 1
+
+
+async def test_a_deletion_whose_answer_was_lost_succeeds(gateway: GatewayProcess) -> None:
     async with RestClient(gateway.url) as rest:
         created = await rest.sessions.create(agent_type="echo")
     transport = Unreliable(1)
     async with httpx.AsyncClient(transport=transport) as http:
-        with pytest.raises(ConnectionLostError):
-            await RestClient(gateway.url, http=http).sessions.update(session_id=created.value["id"], name="Other")
-    assert len(transport.requests) == 1
+        await RestClient(gateway.url, http=http, retry=SOON).sessions.delete(session_id=created.value["id"], if_match=created.etag)
+    assert len(transport.requests) == 2
+
+
+async def test_a_time_can_be_a_datetime_with_a_time_zone(gateway: GatewayProcess) -> None:
+    time = datetime(2099, 3, 1, 1, tzinfo=timezone(timedelta(hours=1)))
+    async with RestClient(gateway.url) as rest:
+        key = await rest.api_keys.create(name="Expiring", permissions=["session:read"], expires_at=time)
+        assert key.value["expiresAt"] == "2099-03-01T00:00:00.000Z"
+        assert (await rest.journal.list(from_=time))["items"] == []
+        with pytest.raises(ValueError, match="has no time zone"):
+            await rest.journal.list(from_=time.replace(tzinfo=None))
+        with pytest.raises(ValueError, match="has no time zone"):
+            await rest.api_keys.update(api_key_id=key.value["id"], expires_at=time.replace(tzinfo=None))
 
 
 async def test_what_was_not_sent_waits_until_it_can_be(gateway: GatewayProcess) -> None:

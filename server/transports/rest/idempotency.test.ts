@@ -166,3 +166,13 @@ test("a request without a key is done each time", async () => {
   for (let again = 0; again < 3; again++) await gateway.request("POST", "/api/v1/sessions", { token: ADA, body: { agentType: "echo" } });
   expect(await count(gateway)).toBe(3);
 });
+
+test("a deleted session is not found, unless the request repeats its deletion", async () => {
+  const gateway = await useGateway({ withTokens: true });
+  const path = `/api/v1/sessions/${(await create(gateway, "create")).body["id"]}`;
+  const statuses: number[] = [];
+  for (const key of ["delete", "delete", "another"]) {
+    statuses.push((await gateway.request("DELETE", path, { token: ADA, headers: { "idempotency-key": key } })).status);
+  }
+  expect(statuses).toEqual([204, 204, 404]);
+});

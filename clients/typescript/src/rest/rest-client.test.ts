@@ -144,10 +144,9 @@ test("a POST that is retried while its first attempt is still being handled wait
 });
 
 test.each<[string, (rest: RestClient) => Promise<unknown>]>([
-  ["PATCH", (rest) => rest.sessions.update({ sessionId: SESSION, body: { name: "n" }, ifMatch: '"1"' })],
-  ["DELETE", (rest) => rest.sessions.delete({ sessionId: SESSION })],
+  ["POST", (rest) => rest.apiKeys.rotate({ apiKeyId: "k", body: {} })],
   ["PUT", (rest) => rest.me.writeDevice({ deviceId: "d", body: { name: "n" } as never })],
-])("a %s whose answer was lost is not made again, and its user is told that nobody knows", async (_, make) => {
+])("a %s without a key whose answer was lost is not made again, and its user is told that nobody knows", async (_, make) => {
   const { gateway, rest } = await given();
   const lost = rejection(make(rest));
   (await gateway.next()).drop();
@@ -327,7 +326,7 @@ test("a POST that gets no answer is made again by its key, until the gateway has
 
 test("what must not be made twice is not, however long its answer takes", async () => {
   const { gateway, rest } = await given({ probeAfterMs: 20 });
-  const update = rest.sessions.update({ sessionId: SESSION, ifMatch: "*", body: { name: "New" } });
+  const update = rest.apiKeys.rotate({ apiKeyId: "k", body: {} });
   const request = await gateway.next();
   await new Promise((resolve) => setTimeout(resolve, 100));
   expect(gateway.unread).toEqual([]);
@@ -350,6 +349,19 @@ test.each([undefined, null])("parameters that are %s count as absent, so the cli
   request.answer(200, { items: [], nextCursor: null });
   await page;
   expect(request.url).toBe("/api/v1/sessions");
+});
+
+test("a time can be a Date, but not an invalid one", async () => {
+  const { gateway, rest } = await given();
+  const time = new Date("2027-03-01T01:00:00+01:00");
+  const page = Promise.resolve(rest.journal.list({ from: time }));
+  const request = await gateway.next();
+  request.answer(200, { items: [], nextCursor: null });
+  await page;
+  expect(request.url).toBe("/api/v1/journal?from=2027-03-01T00%3A00%3A00.000Z");
+  const invalid = rest.apiKeys.update({ apiKeyId: "k", body: { expiresAt: new Date("soon") } });
+  await expect(invalid).rejects.toThrow("expiresAt is an invalid Date.");
+  expect(gateway.unread).toEqual([]);
 });
 
 test("a time limit of Infinity never expires, and one that is not a positive number is rejected", async () => {

@@ -10,6 +10,7 @@ import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -127,9 +128,10 @@ final class Call {
   }
 
   private static String escape(String name, Object value) {
-    if (!UTF_8.newEncoder().canEncode(value.toString())) {
+    var text = value instanceof Instant time ? Json.TIME.format(time) : value.toString();
+    if (!UTF_8.newEncoder().canEncode(text)) {
       throw new IllegalArgumentException(name + " is not valid Unicode.");
     }
-    return URLEncoder.encode(value.toString(), UTF_8).replace("+", "%20");
+    return URLEncoder.encode(text, UTF_8).replace("+", "%20");
   }
 }

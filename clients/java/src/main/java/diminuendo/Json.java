@@ -1,19 +1,27 @@
 package diminuendo;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 
 /** Converts between JSON and the types of the SDK or your own, such as a record for the output of a turn. */
 public final class Json {
+  /** UTC with milliseconds, which every gateway accepts. */
+  static final DateTimeFormatter TIME = new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
+
   private static final ObjectMapper MAPPER = createMapper();
 
   private Json() {}
@@ -64,7 +72,12 @@ public final class Json {
   }
 
   private static ObjectMapper createMapper() {
-    var module = new SimpleModule().addSerializer(Instant.class, ToStringSerializer.instance);
+    var module = new SimpleModule().addSerializer(Instant.class, new JsonSerializer<Instant>() {
+      @Override
+      public void serialize(Instant time, JsonGenerator generator, SerializerProvider provider) throws IOException {
+        generator.writeString(TIME.format(time));
+      }
+    });
     module.setDeserializers(new JsonReaders());
     return new ObjectMapper()
         .registerModule(module)

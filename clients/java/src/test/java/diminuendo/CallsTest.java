@@ -8,13 +8,16 @@ import static org.junit.Assert.assertNotNull;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
+import diminuendo.model.ApiKeyPatch;
 import diminuendo.model.Fork;
+import diminuendo.model.JournalListParams;
 import diminuendo.model.TextDelta;
 import diminuendo.model.TurnRequest;
 import diminuendo.model.Unknown;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -36,6 +39,15 @@ public class CallsTest {
     assertEquals("NOT_FOUND: No. (request r1)", error.getMessage());
     assertEquals("r1", new ApiException(error.problem()).requestId());
     assertTrue(gateway.headers("User-Agent").get(0).startsWith("diminuendo-java/"));
+  }
+
+  @Test
+  public void timesAreSentInUtcWithMilliseconds() {
+    var time = OffsetDateTime.parse("2027-03-01T01:00:00+01:00").toInstant();
+    gateway.replying(json(200, "{'items':[]}")).build().journal().list(JournalListParams.builder().from(time).build());
+    assertEquals("from=2027-03-01T00:00:00.000Z", gateway.requests.get(0).getRequestURI().getQuery());
+    var patch = ApiKeyPatch.builder().expiresAt(time.plusNanos(1_500_000)).build();
+    assertEquals("2027-03-01T00:00:00.001Z", Json.tree(patch).path("expiresAt").asText());
   }
 
   @Test
