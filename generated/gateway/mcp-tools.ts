@@ -793,7 +793,7 @@ export const MCP_TOOLS: readonly McpTool[] = [
         "type": "object",
         "properties": {
           "idempotencyKey": {
-            "description": "Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or if the first request is still being processed.",
+            "description": "Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response\nwith the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a\ndifferent request, or, with `Retry-After`, if the first request is still being processed.",
             "type": "string",
             "minLength": 1,
             "maxLength": 255

@@ -440,7 +440,7 @@ export interface SessionsCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: WithDefaults<NewSession, "name">;
@@ -463,7 +463,7 @@ export interface SessionsUpdateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: SessionPatch;
@@ -480,7 +480,7 @@ export interface SessionsDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -492,7 +492,7 @@ export interface SessionsArchiveInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -504,7 +504,7 @@ export interface SessionsUnarchiveInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -526,7 +526,7 @@ export interface SessionsRunTurnInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: WithDefaults<NewTurn, "whenBusy">;
@@ -539,7 +539,7 @@ export interface SessionsStopInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -551,7 +551,7 @@ export interface SessionsSteerInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: Guidance;
@@ -564,7 +564,7 @@ export interface SessionsAnswerInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: WithDefaults<NewAnswer, "dismissed">;
@@ -577,7 +577,7 @@ export interface SessionsRewindInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -595,7 +595,7 @@ export interface SessionsRestoreFileInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: FileVersion;
@@ -635,7 +635,7 @@ export interface SessionsForkInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -658,7 +658,7 @@ export interface PreparedSessionDiscardInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -669,7 +669,7 @@ export interface TurnsRunInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -740,7 +740,7 @@ export interface SessionInvitationsInviteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -754,7 +754,7 @@ export interface SessionInvitationsUninviteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -776,7 +776,7 @@ export interface PrivateSessionsOpenInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -795,7 +795,7 @@ export interface SessionQueueUpdateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: QueuedTurnPatch;
@@ -809,7 +809,7 @@ export interface SessionQueueWithdrawInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -821,7 +821,7 @@ export interface SessionPausesResumeInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: PauseEnd;
@@ -834,7 +834,7 @@ export interface SessionPausesStopInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -846,7 +846,7 @@ export interface LimitChoicesWriteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: LimitChoice;
@@ -865,7 +865,7 @@ export interface SessionSettingsUpdateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: AgentSettingsPatch;
@@ -888,7 +888,7 @@ export interface SessionValuesUpdateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: SessionValueSet;
@@ -995,7 +995,7 @@ export interface SessionConversationsStartInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: NewConversation;
@@ -1008,7 +1008,7 @@ export interface SessionConversationsSummarizeInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1038,7 +1038,7 @@ export interface SessionProcessesCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: WithDefaults<NewSessionProcess, "columns" | "rows">;
@@ -1052,7 +1052,7 @@ export interface SessionProcessesDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -1072,7 +1072,7 @@ export interface RepositoriesCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1100,7 +1100,7 @@ export interface RepositoriesUpdateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: RepositoryPatch;
@@ -1117,7 +1117,7 @@ export interface RepositoriesDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -1183,7 +1183,7 @@ export interface RepositorySetupsStoreInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -1205,7 +1205,7 @@ export interface PermissionRulesDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -1225,7 +1225,7 @@ export interface SessionHostGrantsCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: NewHostGrant;
@@ -1240,7 +1240,7 @@ export interface SessionHostGrantsDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -1262,7 +1262,7 @@ export interface HostGrantsDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -1330,7 +1330,7 @@ export interface SessionCommitsCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1348,7 +1348,7 @@ export interface SessionCommitsDeliverInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1366,7 +1366,7 @@ export interface SessionDraftsCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1394,7 +1394,7 @@ export interface SessionBranchUpdateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1412,7 +1412,7 @@ export interface SessionDiscardsCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1431,7 +1431,7 @@ export interface SessionDiscardsUndoInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1455,7 +1455,7 @@ export interface SessionPullRequestsPushInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1479,7 +1479,7 @@ export interface SessionPullRequestsProposeInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1503,7 +1503,7 @@ export interface SessionPullRequestsSendFeedbackInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1521,7 +1521,7 @@ export interface SessionPullRequestsMergeInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1539,7 +1539,7 @@ export interface SessionPullRequestsCancelAutoMergeInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -1551,7 +1551,7 @@ export interface SessionPullRequestsReplyInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1569,7 +1569,7 @@ export interface SessionPullRequestsRequestReviewInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1587,7 +1587,7 @@ export interface SessionPullRequestsRerunChecksInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1605,7 +1605,7 @@ export interface SessionPullRequestsDeleteBranchInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -1617,7 +1617,7 @@ export interface SessionBranchNamesRenameInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: BranchName;
@@ -1630,7 +1630,7 @@ export interface ComparisonsCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1647,7 +1647,7 @@ export interface ComparisonsEstimateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: ComparisonEstimateRequest;
@@ -1714,7 +1714,7 @@ export interface ComparisonsFeedbackInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: AttemptReference;
@@ -1727,7 +1727,7 @@ export interface ComparisonsRetestInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -1739,7 +1739,7 @@ export interface ComparisonsKeepInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1757,7 +1757,7 @@ export interface ComparisonsStopInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -1769,7 +1769,7 @@ export interface ReviewsCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1815,7 +1815,7 @@ export interface ReviewsSendInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: FindingsToSend;
@@ -1829,7 +1829,7 @@ export interface ReviewsDismissInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: WithDefaults<FindingsToDismiss, "dismissed">;
@@ -1843,7 +1843,7 @@ export interface ReviewsRetestInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -1856,7 +1856,7 @@ export interface ReviewsStopInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -1868,7 +1868,7 @@ export interface SessionTestsRunInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -1886,7 +1886,7 @@ export interface LandingsCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1927,7 +1927,7 @@ export interface LandingsApproveInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1946,7 +1946,7 @@ export interface LandingsRejectInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1965,7 +1965,7 @@ export interface LandingsReviewInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -1984,7 +1984,7 @@ export interface LandingsRetryInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -1997,7 +1997,7 @@ export interface LandingsStopInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2023,7 +2023,7 @@ export interface FilesCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /** Keep the files visible to others, even if their first use is in a private session. */
@@ -2050,7 +2050,7 @@ export interface FilesDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
@@ -2068,7 +2068,7 @@ export interface FilesRestoreInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2124,7 +2124,7 @@ export interface UploadsCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /** Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`. */
@@ -2168,7 +2168,7 @@ export interface UploadsDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2222,7 +2222,7 @@ export interface AgentsDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2279,7 +2279,7 @@ export interface AgentProgramsInstallInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: AgentProgramVersion;
@@ -2317,7 +2317,7 @@ export interface SessionMcpServersDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2348,7 +2348,7 @@ export interface AgentMcpServersDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2390,7 +2390,7 @@ export interface McpServersDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2424,7 +2424,7 @@ export interface McpConnectionsDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2447,7 +2447,7 @@ export interface MeUpdatePreferencesInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: PreferencesPatch;
@@ -2490,7 +2490,7 @@ export interface MeDeleteDeviceInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2517,7 +2517,7 @@ export interface MembersCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: NewMember;
@@ -2536,7 +2536,7 @@ export interface MembersUpdateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: MemberPatch;
@@ -2564,7 +2564,7 @@ export interface MembersDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2576,7 +2576,7 @@ export interface MembersEraseInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2605,7 +2605,7 @@ export interface NotificationsTestInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: NotificationTest;
@@ -2629,7 +2629,7 @@ export interface InboxReadInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2641,7 +2641,7 @@ export interface InboxArchiveInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2652,7 +2652,7 @@ export interface InboxReadAllInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2671,7 +2671,7 @@ export interface TenantSettingsUpdateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: SettingsPatch;
@@ -2683,7 +2683,7 @@ export interface RetentionPreviewInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: RetentionPreviewRequest;
@@ -2696,7 +2696,7 @@ export interface RetentionPreviewAutomationInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: RetentionPreviewRequest;
@@ -2717,7 +2717,7 @@ export interface ProjectsCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: WithDefaults<NewProject, "description">;
@@ -2740,7 +2740,7 @@ export interface ProjectsUpdateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: ProjectPatch;
@@ -2757,7 +2757,7 @@ export interface ProjectsDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2777,7 +2777,7 @@ export interface RoomsCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: NewRoom;
@@ -2800,7 +2800,7 @@ export interface RoomsUpdateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: RoomPatch;
@@ -2817,7 +2817,7 @@ export interface RoomsDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2830,7 +2830,7 @@ export interface RoomsInviteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2843,7 +2843,7 @@ export interface RoomsUninviteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -2890,7 +2890,7 @@ export interface RoomsTriggerInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: NewRoomEvent;
@@ -2908,7 +2908,7 @@ export interface RoomTokensRevokeInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: RoomTokenRevocation;
@@ -2946,7 +2946,7 @@ export interface ApiKeysUpdateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: ApiKeyPatch;
@@ -2963,7 +2963,7 @@ export interface ApiKeysDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3001,7 +3001,7 @@ export interface RolesWriteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: WithDefaults<NewRole, "description">;
@@ -3018,7 +3018,7 @@ export interface RolesDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3049,7 +3049,7 @@ export interface JobsCancelInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3061,7 +3061,7 @@ export interface JobsRetryInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3072,7 +3072,7 @@ export interface JobsRetryAllInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: JobRetry;
@@ -3097,7 +3097,7 @@ export interface SkillsCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /** The files of the form. */
@@ -3117,7 +3117,7 @@ export interface SkillsReplaceInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
@@ -3139,7 +3139,7 @@ export interface SkillsDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3157,7 +3157,7 @@ export interface SkillsEnableInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: SkillScope;
@@ -3170,7 +3170,7 @@ export interface SkillsDisableInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: SkillScope;
@@ -3183,7 +3183,7 @@ export interface SkillsResetInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: SkillScope;
@@ -3284,7 +3284,7 @@ export interface SignInProvidersDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3306,7 +3306,7 @@ export interface DirectoriesWriteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: DirectoryRules;
@@ -3325,7 +3325,7 @@ export interface DirectoriesDeleteTokenInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3362,7 +3362,7 @@ export interface CredentialsRotateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: WithDefaults<NewKeyRotation, "allTenants">;
@@ -3379,7 +3379,7 @@ export interface CredentialsDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3421,7 +3421,7 @@ export interface PersonalCredentialsDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3470,7 +3470,7 @@ export interface PersonalSignedInAgentsDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3491,7 +3491,7 @@ export interface SignedInAgentsDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3503,7 +3503,7 @@ export interface SignedInAgentsClaimInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3530,7 +3530,7 @@ export interface InvitationsDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3579,7 +3579,7 @@ export interface IntegrationsDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3616,7 +3616,7 @@ export interface WebhooksUpdateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: WebhookPatch;
@@ -3633,7 +3633,7 @@ export interface WebhooksDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3645,7 +3645,7 @@ export interface WebhooksTestInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3676,7 +3676,7 @@ export interface WebhooksRedeliverInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3698,7 +3698,7 @@ export interface TenantsCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: NewTenant;
@@ -3721,7 +3721,7 @@ export interface TenantsUpdateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: TenantPatch;
@@ -3740,7 +3740,7 @@ export interface TenantsSuspendInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3752,7 +3752,7 @@ export interface TenantsResumeInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3764,7 +3764,7 @@ export interface TenantsArchiveInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3776,7 +3776,7 @@ export interface TenantsPurgeInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: TenantPurge;
@@ -3800,7 +3800,7 @@ export interface FlagsWriteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: FlagSet;
@@ -3834,7 +3834,7 @@ export interface GatewaysDrainInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -3884,7 +3884,7 @@ export interface StorageFreeInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   /**
@@ -3976,7 +3976,7 @@ export interface BillingGrantInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: WithDefaults<NewGrant, "note">;
@@ -3996,7 +3996,7 @@ export interface BillingWriteBudgetInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: Budget;
@@ -4017,7 +4017,7 @@ export interface AutomationsCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: WithDefaults<NewAutomation, "session" | "triggers" | "catchUp" | "timeoutMinutes" | "report">;
@@ -4029,7 +4029,7 @@ export interface AutomationsPreviewInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: WithDefaults<TriggerPreview, "count">;
@@ -4063,7 +4063,7 @@ export interface AutomationsDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -4075,7 +4075,7 @@ export interface AutomationsRunInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -4087,7 +4087,7 @@ export interface AutomationsPauseInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -4099,7 +4099,7 @@ export interface AutomationsResumeInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -4141,7 +4141,7 @@ export interface AutomationRunsCancelInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -4153,7 +4153,7 @@ export interface AutomationRunsRetryInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }
@@ -4166,7 +4166,7 @@ export interface AutomationRunStepsDecideInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: WithDefaults<StepDecision, "comment">;
@@ -4187,7 +4187,7 @@ export interface ExportsCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: NewExport;
@@ -4224,7 +4224,7 @@ export interface ImportsCreateInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: WithDefaults<NewImport, "dryRun" | "copyExisting">;
@@ -4289,7 +4289,7 @@ export interface GithubCreateIssueInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: WithDefaults<NewGithubIssue, "body">;
@@ -4324,7 +4324,7 @@ export interface GithubCommentInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: NewGithubComment;
@@ -4351,7 +4351,7 @@ export interface GithubCreatePullRequestInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
   body: WithDefaults<NewGithubPullRequest, "body" | "draft">;
@@ -4379,7 +4379,7 @@ export interface PairedDevicesDeleteInput {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   idempotencyKey?: string;
 }

@@ -66,7 +66,7 @@ model IdempotentRequest {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   @header("Idempotency-Key")
   @minLength(1)

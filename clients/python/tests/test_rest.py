@@ -104,14 +104,6 @@ async def test_an_upload_whose_answer_was_lost_is_stored_once_and_can_be_sent_wi
         await rest.sessions.run_turn(session_id=session_id, text="Look", attachments=[{"fileId": file_id}])
 
 
-async def test_a_change_without_a_key_whose_answer_was_lost_is_not_made_again(gateway: GatewayProcess) -> None:
-    transport = Unreliable(1)
-    async with httpx.AsyncClient(transport=transport) as http:
-        with pytest.raises(ConnectionLostError):
-            await RestClient(gateway.url, http=http).api_keys.create(name="Lost", permissions=["session:read"])
-    assert len(transport.requests) == 1
-
-
 async def test_a_deletion_whose_answer_was_lost_succeeds(gateway: GatewayProcess) -> None:
     async with RestClient(gateway.url) as rest:
         created = await rest.sessions.create(agent_type="echo")

@@ -121,7 +121,8 @@ export class MessagePipeline<Connection extends MessageConnection> {
       }
       checkLimit(rateLimit);
       const execute = () => this.#execute(connection, { row, message }, logger);
-      if (membership === null || message["idempotencyKey"] === undefined || !KEYED_MESSAGES.includes(row.type)) await execute();
+      const isKeyed = message["idempotencyKey"] !== undefined && KEYED_MESSAGES.includes(row.type);
+      if (membership === null || !isKeyed || connection.wasClosed) await execute();
       else {
         // The key is looked up before the session, which the first message may have deleted.
         checkPermission(row, message, membership);

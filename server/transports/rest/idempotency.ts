@@ -16,6 +16,8 @@ import type { Answer } from "./http-reply.ts";
  * SDK has left must outlast the default `TAKEOVER_TIME`.
  */
 const ELSEWHERE_RETRY_MS = 4000;
+/** The same for a key that this gateway holds. */
+const RETRY_MS = 500;
 
 /** A request with an `Idempotency-Key`. */
 export interface IdempotentRequest {
@@ -190,7 +192,7 @@ export class Idempotency {
 
 /** The first request with a key has not ended. */
 export class StillRunningError extends GatewayError {
-  constructor(data: GatewayErrorData = {}) {
+  constructor(data: GatewayErrorData = { retryAfterMs: RETRY_MS }) {
     super("CONFLICT", "The first request with this Idempotency-Key is still being handled.", data);
   }
 }

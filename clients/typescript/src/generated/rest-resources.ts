@@ -460,7 +460,7 @@ export interface SessionsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewSession;
@@ -479,7 +479,7 @@ export interface SessionsUpdateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: SessionPatch;
@@ -494,7 +494,7 @@ export interface SessionsDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -504,7 +504,7 @@ export interface SessionsArchiveParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -514,7 +514,7 @@ export interface SessionsUnarchiveParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -532,7 +532,7 @@ export interface SessionsRunTurnParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewTurn;
@@ -543,7 +543,7 @@ export interface SessionsStopParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -553,7 +553,7 @@ export interface SessionsSteerParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: Guidance;
@@ -564,7 +564,7 @@ export interface SessionsAnswerParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewAnswer;
@@ -575,7 +575,7 @@ export interface SessionsRewindParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: Rewind;
@@ -586,7 +586,7 @@ export interface SessionsRestoreFileParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: FileVersion;
@@ -620,7 +620,7 @@ export interface SessionsForkParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: Fork;
@@ -634,7 +634,7 @@ export interface PreparedSessionDiscardParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -643,7 +643,7 @@ export interface TurnsRunParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   /**
@@ -702,7 +702,7 @@ export interface SessionInvitationsInviteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -714,7 +714,7 @@ export interface SessionInvitationsUninviteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -732,7 +732,7 @@ export interface PrivateSessionsOpenParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -747,7 +747,7 @@ export interface SessionQueueUpdateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: QueuedTurnPatch;
@@ -759,7 +759,7 @@ export interface SessionQueueWithdrawParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -769,7 +769,7 @@ export interface SessionPausesResumeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: PauseEnd;
@@ -780,7 +780,7 @@ export interface SessionPausesStopParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -790,7 +790,7 @@ export interface LimitChoicesWriteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: LimitChoice;
@@ -805,7 +805,7 @@ export interface SessionSettingsUpdateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: AgentSettingsPatch;
@@ -824,7 +824,7 @@ export interface SessionValuesUpdateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: SessionValueSet;
@@ -909,7 +909,7 @@ export interface SessionConversationsStartParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewConversation;
@@ -920,7 +920,7 @@ export interface SessionConversationsSummarizeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -939,7 +939,7 @@ export interface SessionProcessesCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewSessionProcess;
@@ -951,7 +951,7 @@ export interface SessionProcessesDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -967,7 +967,7 @@ export interface RepositoriesCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewRepository;
@@ -986,7 +986,7 @@ export interface RepositoriesUpdateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: RepositoryPatch;
@@ -1001,7 +1001,7 @@ export interface RepositoriesDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1055,7 +1055,7 @@ export interface RepositorySetupsStoreParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1073,7 +1073,7 @@ export interface PermissionRulesDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1089,7 +1089,7 @@ export interface SessionHostGrantsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewHostGrant;
@@ -1102,7 +1102,7 @@ export interface SessionHostGrantsDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1120,7 +1120,7 @@ export interface HostGrantsDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1180,7 +1180,7 @@ export interface SessionCommitsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewCommit;
@@ -1191,7 +1191,7 @@ export interface SessionCommitsDeliverParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewDelivery;
@@ -1202,7 +1202,7 @@ export interface SessionDraftsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewDraft;
@@ -1221,7 +1221,7 @@ export interface SessionBranchUpdateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewBranchUpdate;
@@ -1232,7 +1232,7 @@ export interface SessionDiscardsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewDiscard;
@@ -1244,7 +1244,7 @@ export interface SessionDiscardsUndoParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewUndo;
@@ -1259,7 +1259,7 @@ export interface SessionPullRequestsPushParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewPush;
@@ -1274,7 +1274,7 @@ export interface SessionPullRequestsProposeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: PullRequestProposal;
@@ -1289,7 +1289,7 @@ export interface SessionPullRequestsSendFeedbackParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: FeedbackSelection;
@@ -1300,7 +1300,7 @@ export interface SessionPullRequestsMergeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: PullRequestMerge;
@@ -1311,7 +1311,7 @@ export interface SessionPullRequestsCancelAutoMergeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1321,7 +1321,7 @@ export interface SessionPullRequestsReplyParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: ThreadReply;
@@ -1332,7 +1332,7 @@ export interface SessionPullRequestsRequestReviewParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: ReviewerSelection;
@@ -1343,7 +1343,7 @@ export interface SessionPullRequestsRerunChecksParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: CheckSelection;
@@ -1354,7 +1354,7 @@ export interface SessionPullRequestsDeleteBranchParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1364,7 +1364,7 @@ export interface SessionBranchNamesRenameParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: BranchName;
@@ -1375,7 +1375,7 @@ export interface ComparisonsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewComparison;
@@ -1385,7 +1385,7 @@ export interface ComparisonsEstimateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: ComparisonEstimateRequest;
@@ -1440,7 +1440,7 @@ export interface ComparisonsFeedbackParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: AttemptReference;
@@ -1451,7 +1451,7 @@ export interface ComparisonsRetestParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1461,7 +1461,7 @@ export interface ComparisonsKeepParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: AttemptReference;
@@ -1472,7 +1472,7 @@ export interface ComparisonsStopParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1482,7 +1482,7 @@ export interface ReviewsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewReview;
@@ -1515,7 +1515,7 @@ export interface ReviewsSendParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: FindingsToSend;
@@ -1527,7 +1527,7 @@ export interface ReviewsDismissParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: FindingsToDismiss;
@@ -1539,7 +1539,7 @@ export interface ReviewsRetestParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1550,7 +1550,7 @@ export interface ReviewsStopParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1560,7 +1560,7 @@ export interface SessionTestsRunParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1574,7 +1574,7 @@ export interface LandingsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewLanding;
@@ -1604,7 +1604,7 @@ export interface LandingsApproveParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: LandingApproval;
@@ -1616,7 +1616,7 @@ export interface LandingsRejectParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: LandingRejection;
@@ -1628,7 +1628,7 @@ export interface LandingsReviewParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: LandingReview;
@@ -1640,7 +1640,7 @@ export interface LandingsRetryParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1651,7 +1651,7 @@ export interface LandingsStopParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1671,7 +1671,7 @@ export interface FilesCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   /** Keep the files visible to others, even if their first use is in a private session. */
@@ -1694,7 +1694,7 @@ export interface FilesDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
@@ -1710,7 +1710,7 @@ export interface FilesRestoreParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1756,7 +1756,7 @@ export interface UploadsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   /** Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`. */
@@ -1794,7 +1794,7 @@ export interface UploadsDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1836,7 +1836,7 @@ export interface AgentsDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1879,7 +1879,7 @@ export interface AgentProgramsInstallParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: AgentProgramVersion;
@@ -1909,7 +1909,7 @@ export interface SessionMcpServersDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1934,7 +1934,7 @@ export interface AgentMcpServersDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1968,7 +1968,7 @@ export interface McpServersDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1994,7 +1994,7 @@ export interface McpConnectionsDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2011,7 +2011,7 @@ export interface MeUpdatePreferencesParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: PreferencesPatch;
@@ -2046,7 +2046,7 @@ export interface MeDeleteDeviceParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2067,7 +2067,7 @@ export interface MembersCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewMember;
@@ -2082,7 +2082,7 @@ export interface MembersUpdateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: MemberPatch;
@@ -2106,7 +2106,7 @@ export interface MembersDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2116,7 +2116,7 @@ export interface MembersEraseParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2137,7 +2137,7 @@ export interface NotificationsTestParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NotificationTest;
@@ -2157,7 +2157,7 @@ export interface InboxReadParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2167,7 +2167,7 @@ export interface InboxArchiveParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2176,7 +2176,7 @@ export interface InboxReadAllParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2191,7 +2191,7 @@ export interface TenantSettingsUpdateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: SettingsPatch;
@@ -2201,7 +2201,7 @@ export interface RetentionPreviewParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: RetentionPreviewRequest;
@@ -2212,7 +2212,7 @@ export interface RetentionPreviewAutomationParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: RetentionPreviewRequest;
@@ -2229,7 +2229,7 @@ export interface ProjectsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewProject;
@@ -2248,7 +2248,7 @@ export interface ProjectsUpdateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: ProjectPatch;
@@ -2263,7 +2263,7 @@ export interface ProjectsDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2279,7 +2279,7 @@ export interface RoomsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewRoom;
@@ -2298,7 +2298,7 @@ export interface RoomsUpdateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: RoomPatch;
@@ -2313,7 +2313,7 @@ export interface RoomsDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2324,7 +2324,7 @@ export interface RoomsInviteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2335,7 +2335,7 @@ export interface RoomsUninviteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2376,7 +2376,7 @@ export interface RoomsTriggerParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewRoomEvent;
@@ -2390,7 +2390,7 @@ export interface RoomTokensRevokeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: RoomTokenRevocation;
@@ -2423,7 +2423,7 @@ export interface ApiKeysUpdateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: Omit<ApiKeyPatch, "expiresAt"> & {
@@ -2441,7 +2441,7 @@ export interface ApiKeysDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2471,7 +2471,7 @@ export interface RolesWriteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewRole;
@@ -2486,7 +2486,7 @@ export interface RolesDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2511,7 +2511,7 @@ export interface JobsCancelParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2521,7 +2521,7 @@ export interface JobsRetryParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2530,7 +2530,7 @@ export interface JobsRetryAllParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: JobRetry;
@@ -2551,7 +2551,7 @@ export interface SkillsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   /** The files, or a form that contains them. The name of a `Blob` is `blob`; use a `File` to name it. */
@@ -2567,7 +2567,7 @@ export interface SkillsReplaceParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
@@ -2587,7 +2587,7 @@ export interface SkillsDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2601,7 +2601,7 @@ export interface SkillsEnableParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: SkillScope;
@@ -2612,7 +2612,7 @@ export interface SkillsDisableParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: SkillScope;
@@ -2623,7 +2623,7 @@ export interface SkillsResetParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: SkillScope;
@@ -2712,7 +2712,7 @@ export interface SignInProvidersDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2730,7 +2730,7 @@ export interface DirectoriesWriteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: DirectoryRules;
@@ -2745,7 +2745,7 @@ export interface DirectoriesDeleteTokenParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2774,7 +2774,7 @@ export interface CredentialsRotateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewKeyRotation;
@@ -2789,7 +2789,7 @@ export interface CredentialsDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2823,7 +2823,7 @@ export interface PersonalCredentialsDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2860,7 +2860,7 @@ export interface PersonalSignedInAgentsDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2877,7 +2877,7 @@ export interface SignedInAgentsDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2887,7 +2887,7 @@ export interface SignedInAgentsClaimParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2908,7 +2908,7 @@ export interface InvitationsDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2947,7 +2947,7 @@ export interface IntegrationsDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2976,7 +2976,7 @@ export interface WebhooksUpdateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: WebhookPatch;
@@ -2991,7 +2991,7 @@ export interface WebhooksDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3001,7 +3001,7 @@ export interface WebhooksTestParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3026,7 +3026,7 @@ export interface WebhooksRedeliverParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3044,7 +3044,7 @@ export interface TenantsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewTenant;
@@ -3063,7 +3063,7 @@ export interface TenantsUpdateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: TenantPatch;
@@ -3078,7 +3078,7 @@ export interface TenantsSuspendParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3088,7 +3088,7 @@ export interface TenantsResumeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3098,7 +3098,7 @@ export interface TenantsArchiveParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3108,7 +3108,7 @@ export interface TenantsPurgeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: TenantPurge;
@@ -3126,7 +3126,7 @@ export interface FlagsWriteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: FlagSet;
@@ -3152,7 +3152,7 @@ export interface GatewaysDrainParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3192,7 +3192,7 @@ export interface StorageFreeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: StorageToFree;
@@ -3265,7 +3265,7 @@ export interface BillingGrantParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewGrant;
@@ -3281,7 +3281,7 @@ export interface BillingWriteBudgetParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: Budget;
@@ -3298,7 +3298,7 @@ export interface AutomationsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewAutomation;
@@ -3308,7 +3308,7 @@ export interface AutomationsPreviewParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: TriggerPreview;
@@ -3336,7 +3336,7 @@ export interface AutomationsDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3346,7 +3346,7 @@ export interface AutomationsRunParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3356,7 +3356,7 @@ export interface AutomationsPauseParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3366,7 +3366,7 @@ export interface AutomationsResumeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3398,7 +3398,7 @@ export interface AutomationRunsCancelParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3408,7 +3408,7 @@ export interface AutomationRunsRetryParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3419,7 +3419,7 @@ export interface AutomationRunStepsDecideParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: StepDecision;
@@ -3436,7 +3436,7 @@ export interface ExportsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewExport;
@@ -3465,7 +3465,7 @@ export interface ImportsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewImport;
@@ -3518,7 +3518,7 @@ export interface GithubCreateIssueParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewGithubIssue;
@@ -3547,7 +3547,7 @@ export interface GithubCommentParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewGithubComment;
@@ -3570,7 +3570,7 @@ export interface GithubCreatePullRequestParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewGithubPullRequest;
@@ -3592,7 +3592,7 @@ export interface PairedDevicesDeleteParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }

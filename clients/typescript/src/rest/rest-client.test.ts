@@ -351,6 +351,23 @@ test.each([undefined, null])("parameters that are %s count as absent, so the cli
   expect(request.url).toBe("/api/v1/sessions");
 });
 
+test("a deletion whose answer was lost waits for its first attempt, beyond the number of retries", async () => {
+  const { gateway, rest } = await given({ maxRetries: 1 });
+  const deleted = rest.sessions.delete({ sessionId: SESSION });
+  (await gateway.next()).drop();
+  for (let count = 0; count < 3; count++) (await gateway.next()).refuse("CONFLICT", { retryAfterMs: 1 });
+  (await gateway.next()).answer(204, undefined);
+  expect((await deleted).status).toBe(204);
+});
+
+test("a conflict of a slow first attempt is its result", async () => {
+  const { gateway, rest } = await given({ probeAfterMs: 20 });
+  const deleted = rejection(rest.projects.delete({ projectId: SESSION }));
+  const [first] = [await gateway.next(), await gateway.next()];
+  first.refuse("CONFLICT");
+  expect(await deleted).toMatchObject({ code: "CONFLICT" });
+});
+
 test("a time can be a Date, but not an invalid one", async () => {
   const { gateway, rest } = await given();
   const time = new Date("2027-03-01T01:00:00+01:00");

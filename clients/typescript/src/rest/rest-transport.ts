@@ -11,7 +11,7 @@ import { fetchEndpoint, type HttpRequest, httpRequest, httpUrl, sizeOf } from ".
 import { type AttemptAnswer, readAnswer, readError } from "./http-response.ts";
 import type { Answer, RequestOptions, RestCaller, RestPages, Route } from "./rest-caller.ts";
 import { RestError } from "./rest-errors.ts";
-import { askedDelay, firstAnswer, mayRetry, type RetryPolicy } from "./retries.ts";
+import { askedDelay, firstAnswer, isBeingHandled, mayRetry, type RetryPolicy } from "./retries.ts";
 import { MIN_WAIT_MS, PREFER, preferredWaitMs, waitPreference } from "./waiting.ts";
 import { WaitingCall } from "./waiting-call.ts";
 
@@ -202,6 +202,7 @@ export class RestTransport implements RestCaller {
     const request = httpRequest(this.#base, route, input);
     /** The loss of an earlier attempt that may have taken effect. A later one that was not sent must not hide it. */
     let uncertain: ConnectionLostError | null = null;
+    const deadline = performance.now() + this.timeoutMs;
     for (let attempt = 0; ; attempt++) {
       try {
         const sentAt = performance.now();
@@ -214,14 +215,18 @@ export class RestTransport implements RestCaller {
       } catch (error) {
         onFailure?.(error);
         const asked = askedDelay(error);
+        // The first attempt has arrived, and its response is worth more retries.
+        const isPending = uncertain !== null && asked > 0 && isBeingHandled(error as Error) && performance.now() + asked < deadline;
         const isOver =
-          !(attempt < this.#maxRetries) || asked > Math.min(this.delays.maxDelayMs, this.timeoutMs) || options.signal?.aborted === true;
+          !(attempt < this.#maxRetries || isPending) ||
+          asked > Math.min(this.delays.maxDelayMs, this.timeoutMs) ||
+          options.signal?.aborted === true;
         const isUnsent = unsentOf(error) !== null;
         if (isOver || !mayRetry(error, retryPolicy, attempt > 0)) throw (isUnsent && uncertain) || error;
         if (error instanceof ConnectionLostError && !isUnsent && retryPolicy !== "read") uncertain = error;
         // The default retries end within two seconds, with an error.
-        if (attempt >= DEFAULT_RETRIES) this.firstContact.warn((error as Error).message);
-        const retryInMs = Math.max(asked, backoff(attempt, this.delays, Math.random()));
+        if (attempt >= DEFAULT_RETRIES && !isPending) this.firstContact.warn((error as Error).message);
+        const retryInMs = isPending ? asked : Math.max(asked, backoff(attempt, this.delays, Math.random()));
         this.onRetry?.({ endpoint: `${route.method} ${route.path}`, error: error as Error, retryInMs });
         await pause(retryInMs, options.signal);
       }

@@ -90,10 +90,12 @@ export function firstAnswer(
   const attempt = async () => {
     const own = new AbortController();
     attempts.add(own);
+    const isFirst = begun === 0;
     attemptIn(probeAfterMs * 2 ** begun++);
     try {
       const response = await send(AbortSignal.any([signal, own.signal]));
-      const isBusy = begun > 1 && response.status === 409 && isBeingHandled(await readError(response.clone()));
+      const conflict = begun > 1 && response.status === 409 ? await readError(response.clone()) : null;
+      const isBusy = conflict !== null && isBeingHandled(conflict) && (!isFirst || askedDelay(conflict) > 0);
       if (isOver) return;
       if (isBusy) {
         attempts.delete(own);

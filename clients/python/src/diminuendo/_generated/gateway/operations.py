@@ -840,7 +840,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - agent_type: Agent type to run, as listed by `GET /api/v1/agents`. Required unless the project has a default.
         - name: Display name of the session. A session without one is named after the first line of its first prompt.
         - visibility: Audience of the session. By default the tenant's setting `sessions.defaultVisibility`, or else `tenant`.
@@ -938,7 +938,7 @@ class SessionsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: New name of the session.
         - visibility: New audience. Requires `session:manage` for a session of another user. People who cannot see the session any longer receive
           `session_deleted`. `private` fails with `INVALID_STATE` if a shared thread in Slack or Linear shows the session. The attempts of
@@ -994,7 +994,7 @@ class SessionsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -1030,7 +1030,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -1063,7 +1063,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -1160,7 +1160,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - text: Text of the prompt.
         - written_by: Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such.
         - client_turn_id: Turn ID chosen by the client. A turn that is sent again with the same ID is not run again.
@@ -1216,7 +1216,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -1252,7 +1252,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - content: Text of the guidance.
         """
         request = Request(
@@ -1296,7 +1296,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - request_id: The question or permission request to answer.
         - answers: Answers to a question, by the names of its fields.
         - option_id: The chosen option. Required for a permission request, unless it is dismissed.
@@ -1350,7 +1350,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - turn_id: First turn to rewind.
         - confirm: Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a
           rewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.
@@ -1400,7 +1400,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - path: Path of the file, relative to the workspace.
         - iteration: Number of the version, as listed by `GET /api/v1/sessions/{sessionId}/files/history`.
         """
@@ -1583,7 +1583,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - seq: Sequence number of the last event to copy. By default, the whole log is copied. Among several turns from one run of the agent's
           terminal interface, the copy continues to the end of the last one.
         - name: Name of the new session. By default that of the original session.
@@ -1723,7 +1723,7 @@ class PreparedSessionOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -1809,7 +1809,7 @@ class TurnsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - prefer: `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with status 202 if the work has not ended. Repeat the request
           with the same `Idempotency-Key` to wait again; the SDKs do so unless you set this header. Other preferences have no effect.
         - text: Text of the prompt.
@@ -2323,7 +2323,7 @@ class SessionInvitationsOperations:
         - user_id: ID or email address of the member.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "PUT",
@@ -2360,7 +2360,7 @@ class SessionInvitationsOperations:
         - user_id: ID or email address of the member.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -2450,7 +2450,7 @@ class PrivateSessionsOperations:
         - private_session_id: ID of the session.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -2511,7 +2511,7 @@ class SessionQueueOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - text: New prompt.
         - position: New position in the queue, starting at 1. A position beyond the end moves the turn to the end.
         """
@@ -2556,7 +2556,7 @@ class SessionQueueOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -2597,7 +2597,7 @@ class SessionPausesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - agent_type: Agent that takes over the files, with excerpts of the conversation as its summary. By default the agent stays.
         """
         request = Request(
@@ -2638,7 +2638,7 @@ class SessionPausesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -2679,7 +2679,7 @@ class LimitChoicesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - action: `wait`: continue when the limit resets. `ask`: continue only on request. `switch`: let another agent take over.
         - to: The agent that takes over. Required with `switch`, and not permitted otherwise.
         """
@@ -2752,7 +2752,7 @@ class SessionSettingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - mode_id: ID of the new mode.
         - options: New values of options, by option ID.
         - reset: True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are
@@ -2841,7 +2841,7 @@ class SessionValuesOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - values: Values of any JSON type. Each key is a `ConfigKey`, and the limit `configPatchKeys` applies to a request. In a request, null deletes a
           key, and omitted keys stay unchanged.
         """
@@ -3272,7 +3272,7 @@ class SessionConversationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - summary: Summary that the agent receives in place of the earlier turns. By default it receives nothing of them.
         - agent_type: Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
           session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
@@ -3325,7 +3325,7 @@ class SessionConversationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -3447,7 +3447,7 @@ class SessionProcessesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - command: Command for the shell, on one line. By default the shell is interactive.
         - is_agent: Opens the terminal interface of the session's agent with its conversation, in place of `command`, or returns the one that is running.
           Until it ends, turns fail with `INVALID_STATE`, and changes such as a rewind with `TURN_IN_PROGRESS`. The session then gets its turns.
@@ -3505,7 +3505,7 @@ class SessionProcessesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -3611,7 +3611,7 @@ class RepositoriesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - kind: See `RepositoryKind`.
         - location: Absolute path of a folder on the gateway's machine, or URL of the repository without a user name and password.
         - name: Display name. By default the last part of `location`.
@@ -3722,7 +3722,7 @@ class RepositoriesOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: New display name.
         - location: New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
           deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
@@ -3825,7 +3825,7 @@ class RepositoriesOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4081,7 +4081,7 @@ class RepositorySetupsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -4169,7 +4169,7 @@ class PermissionRulesOperations:
         - rule_id: ID of the rule.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4242,7 +4242,7 @@ class SessionHostGrantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -4283,7 +4283,7 @@ class SessionHostGrantsOperations:
         - grant_id: ID of the grant.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4371,7 +4371,7 @@ class HostGrantsOperations:
         - grant_id: ID of the grant.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4598,7 +4598,7 @@ class SessionCommitsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - message: Message of the commit.
         - tree: Tree of the working files that was reviewed: `to` of the changes.
         - paths: Files with uncommitted changes to commit. By default all but the `personal` ones. A renamed file needs both of its paths.
@@ -4674,7 +4674,7 @@ class SessionCommitsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - commit: A commit of the session. For `apply` it can also be a checkpoint.
         - how: Way of the delivery.
         - replaces: For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it.
@@ -4741,7 +4741,7 @@ class SessionDraftsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - plain: If true, no agent is asked, and the response comes at once: with an earlier draft of the same state, or else with plain texts.
         - paths: Files with uncommitted changes that the commit will have. By default all but the `personal` ones that the session has not edited.
         """
@@ -4835,7 +4835,7 @@ class SessionBranchOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - action: `continue` and `abort` end the unfinished operation. They fail with `INVALID_MESSAGE` together with `from` or `method`. Aborting an
           update drops later edits only in the files that had conflicts, and fails if others are in the way.
         - from_: The comparison of the branch's state whose commits the session gets. By default `base`.
@@ -4898,7 +4898,7 @@ class SessionDiscardsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - from_: Tree before the changes: `from` of a review.
         - to: Tree with the changes: `to` of that review.
         - path: Path of the file.
@@ -4956,7 +4956,7 @@ class SessionDiscardsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - overwrite: If true, later edits of the file that are in the way are discarded first. That is a further discard, which can be undone.
         """
         request = Request(
@@ -5049,7 +5049,7 @@ class SessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - commit: A commit of the session.
         - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
         - skip_hooks: If true, no hook runs.
@@ -5139,7 +5139,7 @@ class SessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - commit: A commit of the session.
         - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
         - skip_hooks: If true, no hook runs.
@@ -5218,7 +5218,7 @@ class SessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - ids: Threads and checks to send, whatever their status. By default those that are `new`.
         """
         request = Request(
@@ -5270,7 +5270,7 @@ class SessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - commit: The commit that the caller has reviewed, which must be the newest of the pull request.
         - method: One of `merge.methods` of the pull request; by default the first.
         - auto: If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
@@ -5320,7 +5320,7 @@ class SessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -5359,7 +5359,7 @@ class SessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - body: Text in Markdown. A reply to a comment on the whole pull request may become a separate comment.
         - resolve: If true, also resolves the thread, which must have `canResolve`.
         """
@@ -5409,7 +5409,7 @@ class SessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - reviewers: People and teams to ask. Somebody who has reviewed already is asked again.
         """
         request = Request(
@@ -5450,7 +5450,7 @@ class SessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - names: Names of the checks. By default all that have `canRerun`.
         """
         request = Request(
@@ -5494,7 +5494,7 @@ class SessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -5542,7 +5542,7 @@ class SessionBranchNamesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: Name under which the session's work is pushed, proposed and delivered.
         """
         request = Request(
@@ -5594,7 +5594,7 @@ class ComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - text: Text of the prompt.
         - attachments: Files sent with the text.
         - seq: Sequence number of the last event that the attempts begin with. By default, they begin with the whole log.
@@ -5648,7 +5648,7 @@ class ComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: Session that the attempts would be forked from.
         - repository_id: Repository of a new task. With `sessionId`, any other than that of the session fails with `NOT_FOUND`.
         - project_id: Project of a new task.
@@ -5903,7 +5903,7 @@ class ComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: Session of the attempt.
         """
         request = Request(
@@ -5941,7 +5941,7 @@ class ComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -5977,7 +5977,7 @@ class ComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: Session of the attempt.
         """
         request = Request(
@@ -6016,7 +6016,7 @@ class ComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6062,7 +6062,7 @@ class ReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - agent_type: Agent that reviews. By default that of the repository's `autoReview`, else another one than the author if one is set up.
         - settings: Mode, model and other options of the reviewer, as in `NewSession`.
         - text: Further instructions for the reviewer, such as what to look at.
@@ -6227,7 +6227,7 @@ class ReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - numbers: The findings. By default all reproduced ones that are neither dismissed nor fixed.
         - text: Text that precedes them in the prompt.
         """
@@ -6277,7 +6277,7 @@ class ReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - dismissed: False undoes a dismissal.
         """
         request = Request(
@@ -6323,7 +6323,7 @@ class ReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6359,7 +6359,7 @@ class ReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6400,7 +6400,7 @@ class SessionTestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6497,7 +6497,7 @@ class LandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - tree: Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved.
         - confirm_unread: Tree of the working files, to confirm that the caller has read what is left of an earlier landing's repair. Without it, such a session
           fails with `CONFLICT` and a detail for `/body/confirmUnread`: `must be TO to approve the changes since FROM`. A diff or patch of the
@@ -6689,7 +6689,7 @@ class LandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - tree: Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved.
         """
         request = Request(
@@ -6739,7 +6739,7 @@ class LandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - comment: Tells the agent what was wrong with the repair, or what to do instead.
         """
         request = Request(
@@ -6784,7 +6784,7 @@ class LandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - reviewer: Agent that reads it, and the new code of further repairs. By default the landing's reviewer, or else the default of `NewReview`.
         """
         request = Request(
@@ -6832,7 +6832,7 @@ class LandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6872,7 +6872,7 @@ class LandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -7002,7 +7002,7 @@ class FilesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - keep: Keep the files visible to others, even if their first use is in a private session.
         - draft: Hide the files from others until a prompt uses them, for example one in a private session. If none does, they are deleted after
           `unusedUploadTime`. Excludes `keep`.
@@ -7068,7 +7068,7 @@ class FilesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - permanent: Remove the file at once and free its quota, also if it is deleted already. It cannot be restored.
@@ -7113,7 +7113,7 @@ class FilesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -7322,7 +7322,7 @@ class UploadsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
         - upload_length: Size of the file in bytes. Fails with `FILE_TOO_LARGE` above `uploadBytes`, or `importUploadBytes` for an import.
         - upload_metadata: Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),
@@ -7438,7 +7438,7 @@ class UploadsOperations:
         - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7719,7 +7719,7 @@ class AgentsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7950,7 +7950,7 @@ class AgentProgramsOperations:
         - program_id: The `id` of a listed program, for example `claude-code`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - version: Version of the program's package.
         """
         request = Request(
@@ -8143,7 +8143,7 @@ class SessionMcpServersOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8288,7 +8288,7 @@ class AgentMcpServersOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8465,7 +8465,7 @@ class McpServersOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8615,7 +8615,7 @@ class McpConnectionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8685,7 +8685,7 @@ class MeOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - preferences: New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
         """
         request = Request(
@@ -8844,7 +8844,7 @@ class MeOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8962,7 +8962,7 @@ class MembersOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - user_id: ID of the user, or the email address of a former member.
         - role: Predefined or custom role.
         """
@@ -9021,7 +9021,7 @@ class MembersOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - role: Predefined or custom role.
         """
         request = Request(
@@ -9139,7 +9139,7 @@ class MembersOperations:
           else the owner who joined first.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9183,7 +9183,7 @@ class MembersOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9293,7 +9293,7 @@ class NotificationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9385,7 +9385,7 @@ class InboxOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9419,7 +9419,7 @@ class InboxOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9452,7 +9452,7 @@ class InboxOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9519,7 +9519,7 @@ class TenantSettingsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - settings: New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
         """
         request = Request(
@@ -9560,7 +9560,7 @@ class RetentionOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - policy: Policy to preview. By default the saved one.
         """
         request = Request(
@@ -9599,7 +9599,7 @@ class RetentionOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - policy: Policy to preview. By default the saved one.
         """
         request = Request(
@@ -9699,7 +9699,7 @@ class ProjectsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: Description of the project.
         - metadata: Custom data of the client. The gateway only stores it. Empty by default.
         - agent_type: Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
@@ -9779,7 +9779,7 @@ class ProjectsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: New description of the project.
         - metadata: Custom data of the client. Replaces the previous data as a whole.
         - agent_type: New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
@@ -9839,7 +9839,7 @@ class ProjectsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9954,7 +9954,7 @@ class RoomsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - max_size: Maximum number of people; unlimited by default.
         - visibility: Audience of the room; `public` by default.
         - members: Users who are invited, if the room is private.
@@ -10040,7 +10040,7 @@ class RoomsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: New description; null to remove it.
         - max_size: New maximum number of people; null for no limit. People who are in the room stay.
         - visibility: New audience. People who may not see the room any longer receive `room_deleted`.
@@ -10103,7 +10103,7 @@ class RoomsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10141,7 +10141,7 @@ class RoomsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "PUT",
@@ -10177,7 +10177,7 @@ class RoomsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10410,7 +10410,7 @@ class RoomsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - event: Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it, and with `FORBIDDEN` if `backendOnly` excludes the caller.
         - data: Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.
         - meta: Additional data, which no schema checks.
@@ -10509,7 +10509,7 @@ class RoomTokensOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -10662,7 +10662,7 @@ class ApiKeysOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - permissions: Permissions of the key, as for a new key.
         - allowed_addresses: Addresses from which the key can be used. An empty list allows all.
         - expires_at: Time at which the key expires; null if it does not expire.
@@ -10715,7 +10715,7 @@ class ApiKeysOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10862,7 +10862,7 @@ class RolesOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: Purpose of the role.
         - permissions: Permissions that the role grants. The caller must have all of them.
         """
@@ -10912,7 +10912,7 @@ class RolesOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11030,7 +11030,7 @@ class JobsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11065,7 +11065,7 @@ class JobsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11099,7 +11099,7 @@ class JobsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - type: Type of the jobs.
         """
         request = Request(
@@ -11200,7 +11200,7 @@ class SkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11255,7 +11255,7 @@ class SkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         """
@@ -11297,7 +11297,7 @@ class SkillsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11353,7 +11353,7 @@ class SkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11396,7 +11396,7 @@ class SkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11440,7 +11440,7 @@ class SkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11810,7 +11810,7 @@ class SignInProvidersOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11892,7 +11892,7 @@ class DirectoriesOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - required: Whether members must use single sign-on. It needs `emergencyOwner`. API keys are not affected. By default false.
         - emergency_owner: ID or email address of the owner who can sign in with a password or passkey although single sign-on is required, and whose role no
           group changes. If they cease to be an owner, the owner who joined first takes their place. Responses have the ID.
@@ -11983,7 +11983,7 @@ class DirectoriesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12128,7 +12128,7 @@ class CredentialsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - all_tenants: Whether to rotate the key for all tenants of the gateway. Only operators can do this.
         """
         request = Request(
@@ -12170,7 +12170,7 @@ class CredentialsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12321,7 +12321,7 @@ class PersonalCredentialsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12524,7 +12524,7 @@ class PersonalSignedInAgentsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12611,7 +12611,7 @@ class SignedInAgentsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12645,7 +12645,7 @@ class SignedInAgentsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -12767,7 +12767,7 @@ class InvitationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -13028,7 +13028,7 @@ class IntegrationsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -13175,7 +13175,7 @@ class WebhooksOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: New description; null to remove it.
         - enabled: Whether the endpoint receives new entries. Entries that are written while it is disabled are not sent later.
         """
@@ -13227,7 +13227,7 @@ class WebhooksOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -13262,7 +13262,7 @@ class WebhooksOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13380,7 +13380,7 @@ class WebhooksOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13475,7 +13475,7 @@ class TenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: Display name. The ID by default.
         - note: Empty by default.
         """
@@ -13542,7 +13542,7 @@ class TenantsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "PATCH",
@@ -13610,7 +13610,7 @@ class TenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13643,7 +13643,7 @@ class TenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13677,7 +13677,7 @@ class TenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13723,7 +13723,7 @@ class TenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: The current name of the tenant, as a confirmation.
         """
         request = Request(
@@ -13800,7 +13800,7 @@ class FlagsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - flags: Flags with different names. Responses order them by name.
         """
         request = Request(
@@ -13927,7 +13927,7 @@ class GatewaysOperations:
         - accept_loss: Lets the gateway exit although it has `unstoredSessions`. Also applies to a drain that has begun.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -14163,7 +14163,7 @@ class StorageOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: A session that the caller can see; with `session:manage`, any of the tenant. By default, all sessions in the caller's `scope`, except
           those that a client has open.
         """
@@ -14487,7 +14487,7 @@ class BillingOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - note: Reason of the grant, for example the number of an invoice.
         """
         request = Request(
@@ -14551,7 +14551,7 @@ class BillingOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - tenant: Limits for the tenant as a whole.
         - each_member: Default limits of each member.
         - members: Limits for certain members, by user ID. Each amount replaces only the same amount of `eachMember`. At most `memberLimits`.
@@ -14674,7 +14674,7 @@ class AutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - agent_type: Agent that does the work. By default that of the project, or the default agent of the gateway.
         - project_id: Project of the sessions.
         - prompt: Prompt of each run. Required unless there are `steps`.
@@ -14754,7 +14754,7 @@ class AutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - count: Number of times.
         """
         request = Request(
@@ -14914,7 +14914,7 @@ class AutomationsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -14949,7 +14949,7 @@ class AutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -14985,7 +14985,7 @@ class AutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -15019,7 +15019,7 @@ class AutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -15187,7 +15187,7 @@ class AutomationRunsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -15223,7 +15223,7 @@ class AutomationRunsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -15267,7 +15267,7 @@ class AutomationRunStepsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - approved: Whether the run continues.
         - comment: Comment for the steps that follow.
         """
@@ -15381,7 +15381,7 @@ class ExportsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: The session to export. Required if `what` is `session`, and not allowed otherwise.
         """
         request = Request(
@@ -15584,7 +15584,7 @@ class ImportsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - file_id: An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
           or tar archive of such logs. If the caller has uploaded it and no prompt has used it, only they can read it from now on, also after a
           dry run.
@@ -15896,7 +15896,7 @@ class GithubOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - body: Text in Markdown.
         """
         request = Request(
@@ -16032,7 +16032,7 @@ class GithubOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - body: Text in Markdown.
         """
         request = Request(
@@ -16144,7 +16144,7 @@ class GithubOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - body: Text in Markdown.
         - head: Branch with the changes.
         - base: Branch that the changes are for.
@@ -16282,7 +16282,7 @@ class PairedDevicesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",

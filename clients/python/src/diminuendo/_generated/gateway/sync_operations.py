@@ -839,7 +839,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - agent_type: Agent type to run, as listed by `GET /api/v1/agents`. Required unless the project has a default.
         - name: Display name of the session. A session without one is named after the first line of its first prompt.
         - visibility: Audience of the session. By default the tenant's setting `sessions.defaultVisibility`, or else `tenant`.
@@ -937,7 +937,7 @@ class SyncSessionsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: New name of the session.
         - visibility: New audience. Requires `session:manage` for a session of another user. People who cannot see the session any longer receive
           `session_deleted`. `private` fails with `INVALID_STATE` if a shared thread in Slack or Linear shows the session. The attempts of
@@ -993,7 +993,7 @@ class SyncSessionsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -1029,7 +1029,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -1062,7 +1062,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -1159,7 +1159,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - text: Text of the prompt.
         - written_by: Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such.
         - client_turn_id: Turn ID chosen by the client. A turn that is sent again with the same ID is not run again.
@@ -1215,7 +1215,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -1251,7 +1251,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - content: Text of the guidance.
         """
         request = Request(
@@ -1295,7 +1295,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - request_id: The question or permission request to answer.
         - answers: Answers to a question, by the names of its fields.
         - option_id: The chosen option. Required for a permission request, unless it is dismissed.
@@ -1349,7 +1349,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - turn_id: First turn to rewind.
         - confirm: Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a
           rewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.
@@ -1399,7 +1399,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - path: Path of the file, relative to the workspace.
         - iteration: Number of the version, as listed by `GET /api/v1/sessions/{sessionId}/files/history`.
         """
@@ -1582,7 +1582,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - seq: Sequence number of the last event to copy. By default, the whole log is copied. Among several turns from one run of the agent's
           terminal interface, the copy continues to the end of the last one.
         - name: Name of the new session. By default that of the original session.
@@ -1722,7 +1722,7 @@ class SyncPreparedSessionOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -1808,7 +1808,7 @@ class SyncTurnsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - prefer: `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with status 202 if the work has not ended. Repeat the request
           with the same `Idempotency-Key` to wait again; the SDKs do so unless you set this header. Other preferences have no effect.
         - text: Text of the prompt.
@@ -2322,7 +2322,7 @@ class SyncSessionInvitationsOperations:
         - user_id: ID or email address of the member.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "PUT",
@@ -2359,7 +2359,7 @@ class SyncSessionInvitationsOperations:
         - user_id: ID or email address of the member.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -2449,7 +2449,7 @@ class SyncPrivateSessionsOperations:
         - private_session_id: ID of the session.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -2510,7 +2510,7 @@ class SyncSessionQueueOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - text: New prompt.
         - position: New position in the queue, starting at 1. A position beyond the end moves the turn to the end.
         """
@@ -2555,7 +2555,7 @@ class SyncSessionQueueOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -2596,7 +2596,7 @@ class SyncSessionPausesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - agent_type: Agent that takes over the files, with excerpts of the conversation as its summary. By default the agent stays.
         """
         request = Request(
@@ -2637,7 +2637,7 @@ class SyncSessionPausesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -2678,7 +2678,7 @@ class SyncLimitChoicesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - action: `wait`: continue when the limit resets. `ask`: continue only on request. `switch`: let another agent take over.
         - to: The agent that takes over. Required with `switch`, and not permitted otherwise.
         """
@@ -2751,7 +2751,7 @@ class SyncSessionSettingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - mode_id: ID of the new mode.
         - options: New values of options, by option ID.
         - reset: True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are
@@ -2840,7 +2840,7 @@ class SyncSessionValuesOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - values: Values of any JSON type. Each key is a `ConfigKey`, and the limit `configPatchKeys` applies to a request. In a request, null deletes a
           key, and omitted keys stay unchanged.
         """
@@ -3271,7 +3271,7 @@ class SyncSessionConversationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - summary: Summary that the agent receives in place of the earlier turns. By default it receives nothing of them.
         - agent_type: Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
           session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
@@ -3324,7 +3324,7 @@ class SyncSessionConversationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -3446,7 +3446,7 @@ class SyncSessionProcessesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - command: Command for the shell, on one line. By default the shell is interactive.
         - is_agent: Opens the terminal interface of the session's agent with its conversation, in place of `command`, or returns the one that is running.
           Until it ends, turns fail with `INVALID_STATE`, and changes such as a rewind with `TURN_IN_PROGRESS`. The session then gets its turns.
@@ -3504,7 +3504,7 @@ class SyncSessionProcessesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -3610,7 +3610,7 @@ class SyncRepositoriesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - kind: See `RepositoryKind`.
         - location: Absolute path of a folder on the gateway's machine, or URL of the repository without a user name and password.
         - name: Display name. By default the last part of `location`.
@@ -3721,7 +3721,7 @@ class SyncRepositoriesOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: New display name.
         - location: New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
           deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
@@ -3824,7 +3824,7 @@ class SyncRepositoriesOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4080,7 +4080,7 @@ class SyncRepositorySetupsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -4168,7 +4168,7 @@ class SyncPermissionRulesOperations:
         - rule_id: ID of the rule.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4241,7 +4241,7 @@ class SyncSessionHostGrantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -4282,7 +4282,7 @@ class SyncSessionHostGrantsOperations:
         - grant_id: ID of the grant.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4370,7 +4370,7 @@ class SyncHostGrantsOperations:
         - grant_id: ID of the grant.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4597,7 +4597,7 @@ class SyncSessionCommitsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - message: Message of the commit.
         - tree: Tree of the working files that was reviewed: `to` of the changes.
         - paths: Files with uncommitted changes to commit. By default all but the `personal` ones. A renamed file needs both of its paths.
@@ -4673,7 +4673,7 @@ class SyncSessionCommitsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - commit: A commit of the session. For `apply` it can also be a checkpoint.
         - how: Way of the delivery.
         - replaces: For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it.
@@ -4740,7 +4740,7 @@ class SyncSessionDraftsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - plain: If true, no agent is asked, and the response comes at once: with an earlier draft of the same state, or else with plain texts.
         - paths: Files with uncommitted changes that the commit will have. By default all but the `personal` ones that the session has not edited.
         """
@@ -4834,7 +4834,7 @@ class SyncSessionBranchOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - action: `continue` and `abort` end the unfinished operation. They fail with `INVALID_MESSAGE` together with `from` or `method`. Aborting an
           update drops later edits only in the files that had conflicts, and fails if others are in the way.
         - from_: The comparison of the branch's state whose commits the session gets. By default `base`.
@@ -4897,7 +4897,7 @@ class SyncSessionDiscardsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - from_: Tree before the changes: `from` of a review.
         - to: Tree with the changes: `to` of that review.
         - path: Path of the file.
@@ -4955,7 +4955,7 @@ class SyncSessionDiscardsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - overwrite: If true, later edits of the file that are in the way are discarded first. That is a further discard, which can be undone.
         """
         request = Request(
@@ -5048,7 +5048,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - commit: A commit of the session.
         - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
         - skip_hooks: If true, no hook runs.
@@ -5138,7 +5138,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - commit: A commit of the session.
         - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
         - skip_hooks: If true, no hook runs.
@@ -5217,7 +5217,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - ids: Threads and checks to send, whatever their status. By default those that are `new`.
         """
         request = Request(
@@ -5269,7 +5269,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - commit: The commit that the caller has reviewed, which must be the newest of the pull request.
         - method: One of `merge.methods` of the pull request; by default the first.
         - auto: If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
@@ -5319,7 +5319,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -5358,7 +5358,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - body: Text in Markdown. A reply to a comment on the whole pull request may become a separate comment.
         - resolve: If true, also resolves the thread, which must have `canResolve`.
         """
@@ -5408,7 +5408,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - reviewers: People and teams to ask. Somebody who has reviewed already is asked again.
         """
         request = Request(
@@ -5449,7 +5449,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - names: Names of the checks. By default all that have `canRerun`.
         """
         request = Request(
@@ -5493,7 +5493,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -5541,7 +5541,7 @@ class SyncSessionBranchNamesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: Name under which the session's work is pushed, proposed and delivered.
         """
         request = Request(
@@ -5593,7 +5593,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - text: Text of the prompt.
         - attachments: Files sent with the text.
         - seq: Sequence number of the last event that the attempts begin with. By default, they begin with the whole log.
@@ -5647,7 +5647,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: Session that the attempts would be forked from.
         - repository_id: Repository of a new task. With `sessionId`, any other than that of the session fails with `NOT_FOUND`.
         - project_id: Project of a new task.
@@ -5902,7 +5902,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: Session of the attempt.
         """
         request = Request(
@@ -5940,7 +5940,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -5976,7 +5976,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: Session of the attempt.
         """
         request = Request(
@@ -6015,7 +6015,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6061,7 +6061,7 @@ class SyncReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - agent_type: Agent that reviews. By default that of the repository's `autoReview`, else another one than the author if one is set up.
         - settings: Mode, model and other options of the reviewer, as in `NewSession`.
         - text: Further instructions for the reviewer, such as what to look at.
@@ -6226,7 +6226,7 @@ class SyncReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - numbers: The findings. By default all reproduced ones that are neither dismissed nor fixed.
         - text: Text that precedes them in the prompt.
         """
@@ -6276,7 +6276,7 @@ class SyncReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - dismissed: False undoes a dismissal.
         """
         request = Request(
@@ -6322,7 +6322,7 @@ class SyncReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6358,7 +6358,7 @@ class SyncReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6399,7 +6399,7 @@ class SyncSessionTestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6496,7 +6496,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - tree: Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved.
         - confirm_unread: Tree of the working files, to confirm that the caller has read what is left of an earlier landing's repair. Without it, such a session
           fails with `CONFLICT` and a detail for `/body/confirmUnread`: `must be TO to approve the changes since FROM`. A diff or patch of the
@@ -6688,7 +6688,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - tree: Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved.
         """
         request = Request(
@@ -6738,7 +6738,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - comment: Tells the agent what was wrong with the repair, or what to do instead.
         """
         request = Request(
@@ -6783,7 +6783,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - reviewer: Agent that reads it, and the new code of further repairs. By default the landing's reviewer, or else the default of `NewReview`.
         """
         request = Request(
@@ -6831,7 +6831,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6871,7 +6871,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -7001,7 +7001,7 @@ class SyncFilesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - keep: Keep the files visible to others, even if their first use is in a private session.
         - draft: Hide the files from others until a prompt uses them, for example one in a private session. If none does, they are deleted after
           `unusedUploadTime`. Excludes `keep`.
@@ -7067,7 +7067,7 @@ class SyncFilesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - permanent: Remove the file at once and free its quota, also if it is deleted already. It cannot be restored.
@@ -7112,7 +7112,7 @@ class SyncFilesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -7321,7 +7321,7 @@ class SyncUploadsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
         - upload_length: Size of the file in bytes. Fails with `FILE_TOO_LARGE` above `uploadBytes`, or `importUploadBytes` for an import.
         - upload_metadata: Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),
@@ -7437,7 +7437,7 @@ class SyncUploadsOperations:
         - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7718,7 +7718,7 @@ class SyncAgentsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7949,7 +7949,7 @@ class SyncAgentProgramsOperations:
         - program_id: The `id` of a listed program, for example `claude-code`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - version: Version of the program's package.
         """
         request = Request(
@@ -8142,7 +8142,7 @@ class SyncSessionMcpServersOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8287,7 +8287,7 @@ class SyncAgentMcpServersOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8464,7 +8464,7 @@ class SyncMcpServersOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8614,7 +8614,7 @@ class SyncMcpConnectionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8684,7 +8684,7 @@ class SyncMeOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - preferences: New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
         """
         request = Request(
@@ -8843,7 +8843,7 @@ class SyncMeOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8961,7 +8961,7 @@ class SyncMembersOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - user_id: ID of the user, or the email address of a former member.
         - role: Predefined or custom role.
         """
@@ -9020,7 +9020,7 @@ class SyncMembersOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - role: Predefined or custom role.
         """
         request = Request(
@@ -9138,7 +9138,7 @@ class SyncMembersOperations:
           else the owner who joined first.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9182,7 +9182,7 @@ class SyncMembersOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9292,7 +9292,7 @@ class SyncNotificationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9384,7 +9384,7 @@ class SyncInboxOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9418,7 +9418,7 @@ class SyncInboxOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9451,7 +9451,7 @@ class SyncInboxOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9518,7 +9518,7 @@ class SyncTenantSettingsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - settings: New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
         """
         request = Request(
@@ -9559,7 +9559,7 @@ class SyncRetentionOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - policy: Policy to preview. By default the saved one.
         """
         request = Request(
@@ -9598,7 +9598,7 @@ class SyncRetentionOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - policy: Policy to preview. By default the saved one.
         """
         request = Request(
@@ -9698,7 +9698,7 @@ class SyncProjectsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: Description of the project.
         - metadata: Custom data of the client. The gateway only stores it. Empty by default.
         - agent_type: Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
@@ -9778,7 +9778,7 @@ class SyncProjectsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: New description of the project.
         - metadata: Custom data of the client. Replaces the previous data as a whole.
         - agent_type: New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
@@ -9838,7 +9838,7 @@ class SyncProjectsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9953,7 +9953,7 @@ class SyncRoomsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - max_size: Maximum number of people; unlimited by default.
         - visibility: Audience of the room; `public` by default.
         - members: Users who are invited, if the room is private.
@@ -10039,7 +10039,7 @@ class SyncRoomsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: New description; null to remove it.
         - max_size: New maximum number of people; null for no limit. People who are in the room stay.
         - visibility: New audience. People who may not see the room any longer receive `room_deleted`.
@@ -10102,7 +10102,7 @@ class SyncRoomsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10140,7 +10140,7 @@ class SyncRoomsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "PUT",
@@ -10176,7 +10176,7 @@ class SyncRoomsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10409,7 +10409,7 @@ class SyncRoomsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - event: Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it, and with `FORBIDDEN` if `backendOnly` excludes the caller.
         - data: Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.
         - meta: Additional data, which no schema checks.
@@ -10508,7 +10508,7 @@ class SyncRoomTokensOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -10661,7 +10661,7 @@ class SyncApiKeysOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - permissions: Permissions of the key, as for a new key.
         - allowed_addresses: Addresses from which the key can be used. An empty list allows all.
         - expires_at: Time at which the key expires; null if it does not expire.
@@ -10714,7 +10714,7 @@ class SyncApiKeysOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10861,7 +10861,7 @@ class SyncRolesOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: Purpose of the role.
         - permissions: Permissions that the role grants. The caller must have all of them.
         """
@@ -10911,7 +10911,7 @@ class SyncRolesOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11029,7 +11029,7 @@ class SyncJobsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11064,7 +11064,7 @@ class SyncJobsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11098,7 +11098,7 @@ class SyncJobsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - type: Type of the jobs.
         """
         request = Request(
@@ -11199,7 +11199,7 @@ class SyncSkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11254,7 +11254,7 @@ class SyncSkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         """
@@ -11296,7 +11296,7 @@ class SyncSkillsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11352,7 +11352,7 @@ class SyncSkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11395,7 +11395,7 @@ class SyncSkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11439,7 +11439,7 @@ class SyncSkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11809,7 +11809,7 @@ class SyncSignInProvidersOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11891,7 +11891,7 @@ class SyncDirectoriesOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - required: Whether members must use single sign-on. It needs `emergencyOwner`. API keys are not affected. By default false.
         - emergency_owner: ID or email address of the owner who can sign in with a password or passkey although single sign-on is required, and whose role no
           group changes. If they cease to be an owner, the owner who joined first takes their place. Responses have the ID.
@@ -11982,7 +11982,7 @@ class SyncDirectoriesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12127,7 +12127,7 @@ class SyncCredentialsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - all_tenants: Whether to rotate the key for all tenants of the gateway. Only operators can do this.
         """
         request = Request(
@@ -12169,7 +12169,7 @@ class SyncCredentialsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12320,7 +12320,7 @@ class SyncPersonalCredentialsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12523,7 +12523,7 @@ class SyncPersonalSignedInAgentsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12610,7 +12610,7 @@ class SyncSignedInAgentsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12644,7 +12644,7 @@ class SyncSignedInAgentsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -12766,7 +12766,7 @@ class SyncInvitationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -13027,7 +13027,7 @@ class SyncIntegrationsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -13174,7 +13174,7 @@ class SyncWebhooksOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: New description; null to remove it.
         - enabled: Whether the endpoint receives new entries. Entries that are written while it is disabled are not sent later.
         """
@@ -13226,7 +13226,7 @@ class SyncWebhooksOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -13261,7 +13261,7 @@ class SyncWebhooksOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13379,7 +13379,7 @@ class SyncWebhooksOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13474,7 +13474,7 @@ class SyncTenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: Display name. The ID by default.
         - note: Empty by default.
         """
@@ -13541,7 +13541,7 @@ class SyncTenantsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "PATCH",
@@ -13609,7 +13609,7 @@ class SyncTenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13642,7 +13642,7 @@ class SyncTenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13676,7 +13676,7 @@ class SyncTenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13722,7 +13722,7 @@ class SyncTenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: The current name of the tenant, as a confirmation.
         """
         request = Request(
@@ -13799,7 +13799,7 @@ class SyncFlagsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - flags: Flags with different names. Responses order them by name.
         """
         request = Request(
@@ -13926,7 +13926,7 @@ class SyncGatewaysOperations:
         - accept_loss: Lets the gateway exit although it has `unstoredSessions`. Also applies to a drain that has begun.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -14162,7 +14162,7 @@ class SyncStorageOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: A session that the caller can see; with `session:manage`, any of the tenant. By default, all sessions in the caller's `scope`, except
           those that a client has open.
         """
@@ -14486,7 +14486,7 @@ class SyncBillingOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - note: Reason of the grant, for example the number of an invoice.
         """
         request = Request(
@@ -14550,7 +14550,7 @@ class SyncBillingOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - tenant: Limits for the tenant as a whole.
         - each_member: Default limits of each member.
         - members: Limits for certain members, by user ID. Each amount replaces only the same amount of `eachMember`. At most `memberLimits`.
@@ -14673,7 +14673,7 @@ class SyncAutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - agent_type: Agent that does the work. By default that of the project, or the default agent of the gateway.
         - project_id: Project of the sessions.
         - prompt: Prompt of each run. Required unless there are `steps`.
@@ -14753,7 +14753,7 @@ class SyncAutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - count: Number of times.
         """
         request = Request(
@@ -14913,7 +14913,7 @@ class SyncAutomationsOperations:
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -14948,7 +14948,7 @@ class SyncAutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -14984,7 +14984,7 @@ class SyncAutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -15018,7 +15018,7 @@ class SyncAutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -15186,7 +15186,7 @@ class SyncAutomationRunsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -15222,7 +15222,7 @@ class SyncAutomationRunsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -15266,7 +15266,7 @@ class SyncAutomationRunStepsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - approved: Whether the run continues.
         - comment: Comment for the steps that follow.
         """
@@ -15380,7 +15380,7 @@ class SyncExportsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: The session to export. Required if `what` is `session`, and not allowed otherwise.
         """
         request = Request(
@@ -15583,7 +15583,7 @@ class SyncImportsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - file_id: An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
           or tar archive of such logs. If the caller has uploaded it and no prompt has used it, only they can read it from now on, also after a
           dry run.
@@ -15895,7 +15895,7 @@ class SyncGithubOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - body: Text in Markdown.
         """
         request = Request(
@@ -16031,7 +16031,7 @@ class SyncGithubOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - body: Text in Markdown.
         """
         request = Request(
@@ -16143,7 +16143,7 @@ class SyncGithubOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - body: Text in Markdown.
         - head: Branch with the changes.
         - base: Branch that the changes are for.
@@ -16281,7 +16281,7 @@ class SyncPairedDevicesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
