@@ -216,11 +216,9 @@ export class RestTransport implements RestCaller {
         onFailure?.(error);
         const asked = askedDelay(error);
         // The first attempt has arrived, and its response is worth more retries.
-        const isPending = uncertain !== null && asked > 0 && isBeingHandled(error as Error) && performance.now() + asked < deadline;
-        const isOver =
-          !(attempt < this.#maxRetries || isPending) ||
-          asked > Math.min(this.delays.maxDelayMs, this.timeoutMs) ||
-          options.signal?.aborted === true;
+        const isPending = attempt > 0 && asked > 0 && isBeingHandled(error as Error) && performance.now() + asked < deadline;
+        const isSpent = !(attempt < this.#maxRetries) || asked > Math.min(this.delays.maxDelayMs, this.timeoutMs);
+        const isOver = (isSpent && !isPending) || options.signal?.aborted === true;
         const isUnsent = unsentOf(error) !== null;
         if (isOver || !mayRetry(error, retryPolicy, attempt > 0)) throw (isUnsent && uncertain) || error;
         if (error instanceof ConnectionLostError && !isUnsent && retryPolicy !== "read") uncertain = error;

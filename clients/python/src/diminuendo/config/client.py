@@ -263,7 +263,9 @@ class ConfigClient(ConfigMethods):
             feed.disconnected()
 
     def link_closed(self, reason: ClosedError) -> None:
-        self._closed = reason
+        # After the end of an event loop, the next call connects again.
+        if reason.__cause__ is not None:
+            self._closed = reason
         self._calls.fail(reason)
         self.link_disconnected()
         for feed in list(self._feeds.values()):
