@@ -93,8 +93,8 @@ export class PendingCalls {
     const ref = String(++this.#lastRef);
     const json = JSON.stringify({ ...fields, type, ref });
     const repeatable = options.repeatable ?? isRead(type, fields);
-    const keyedJson = !repeatable && KEYED_MESSAGES.includes(type) ? withKey({ ...fields, type, ref }) : undefined;
-    const excess = tooLarge(type, keyedJson ?? json);
+    const keyedJson = !repeatable && KEYED_MESSAGES.includes(type) ? withKey(type, { ...fields, type, ref }) : undefined;
+    const excess = tooLarge(type, json);
     if (excess !== null) return Promise.reject(excess);
     const { ifDropped, isHeld } = options;
     if (ifDropped === undefined) return this.#enqueue({ ref, type, json, keyedJson, repeatable }, options);
@@ -234,8 +234,10 @@ export class PendingCalls {
   }
 }
 
-function withKey(message: { readonly [field: string]: unknown }): string {
-  return JSON.stringify({ ...message, idempotencyKey: message["idempotencyKey"] ?? randomId() });
+/** Returns a message with an `idempotencyKey`; undefined if its frame has no room for one. */
+function withKey(type: MessageType, message: { readonly [field: string]: unknown }): string | undefined {
+  const json = JSON.stringify({ ...message, idempotencyKey: message["idempotencyKey"] ?? randomId() });
+  return tooLarge(type, json) === null ? json : undefined;
 }
 
 function isRead(type: MessageType, fields: object): boolean {

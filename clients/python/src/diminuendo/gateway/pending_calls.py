@@ -94,7 +94,9 @@ class PendingCalls:
         if type in KEYED_MESSAGES and not _is_read(type, fields):
             key = fields.get("idempotencyKey")
             keyed_text = json_text({**fields, "type": type, "ref": ref, "idempotencyKey": str(uuid.uuid4()) if key is None else key})
-        problem = self._rejection(type, fields, keyed_text or text, is_urgent or is_droppable)
+            if len(keyed_text.encode()) > FRAME_BYTES:
+                keyed_text = None
+        problem = self._rejection(type, fields, text, is_urgent or is_droppable)
         if problem is not None:
             answer.set_exception(problem)
             return answer
