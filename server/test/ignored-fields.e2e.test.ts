@@ -99,7 +99,7 @@ async function ignoredByEndpoint(endpoint: Endpoint): Promise<string[]> {
 /** Returns the fields of a message that are not for the pipeline. */
 function ownFields({ model, sessionProperty }: MessageModel): Record<string, JsonSchema> {
   const fields = Object.entries(definition(model).properties ?? {});
-  return Object.fromEntries(fields.filter(([name]) => !["type", "ref", sessionProperty].includes(name)));
+  return Object.fromEntries(fields.filter(([name]) => !["type", "ref", "idempotencyKey", sessionProperty].includes(name)));
 }
 
 /** Returns the fields that the handler of a message ignores. */
