@@ -20,6 +20,7 @@ import { createHttpServer } from "../transports/rest/http-server.ts";
 import { Idempotency } from "../transports/rest/idempotency.ts";
 import { McpOperations } from "../transports/rest/mcp-operations.ts";
 import { issuersOf } from "../transports/rest/mcp-routes.ts";
+import { handleOnce } from "../transports/rest/message-keys.ts";
 import { OperationPipeline } from "../transports/rest/operation-pipeline.ts";
 import { DEFAULT_LIMITS, RequestLimits, TenantLimits } from "../transports/rest/request-limits.ts";
 import { SlowRequests } from "../transports/rest/slow-requests.ts";
@@ -27,7 +28,6 @@ import { SocketIoEndpoint } from "../transports/socket-io/socket-io-endpoint.ts"
 import { Admission } from "../transports/websocket/admission.ts";
 import { ConnectionService } from "../transports/websocket/connection-service.ts";
 import { Heartbeat } from "../transports/websocket/heartbeat.ts";
-import { handleOnce } from "../transports/websocket/message-keys.ts";
 import { UpgradeGuard } from "../transports/websocket/upgrade-guard.ts";
 import { GatewayWebSocketServer } from "../transports/websocket/websocket-server.ts";
 import type { Core } from "./core.ts";

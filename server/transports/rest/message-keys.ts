@@ -2,7 +2,7 @@ import { setTimeout } from "node:timers/promises";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import type { DecodedMessage } from "../pipeline/decode.ts";
-import { type Idempotency, StillRunningError } from "../rest/idempotency.ts";
+import { type Idempotency, StillRunningError } from "./idempotency.ts";
 
 /** Interval at which a repeated message asks for the reply to the first one, which may be on another gateway, in ms. */
 const POLL_MS = 250;
