@@ -8,7 +8,7 @@ import { DriverPool } from "../../conformance/clients/driver-pool.ts";
 import { judge } from "../../conformance/clients/judge.ts";
 import { readScenarios } from "../../conformance/clients/scenario.ts";
 import { readFailures } from "../../conformance/clients/transport/failure-table.ts";
-import type { ActivityPage, EventPage, Repository, Session, SessionPage } from "../../generated/gateway/types.ts";
+import type { ActivityPage, EventPage, Session, SessionPage } from "../../generated/gateway/types.ts";
 import { ROOT } from "../../scripts/build/bundles.ts";
 import { goProgram } from "../../scripts/generate/emit/go/sample.ts";
 import { javaProgram } from "../../scripts/generate/emit/java/sample.ts";
@@ -16,7 +16,7 @@ import { has, testWith } from "../../scripts/test/needs.ts";
 import { useSample } from "../../scripts/test/sample.ts";
 import { testAgentEntry } from "../../server/agents/acp/testing/start-test-agent.ts";
 import { GatewayProcess } from "../../server/test/fixtures/gateway-process.ts";
-import { createRepository, git } from "../../server/test/fixtures/git-repository.ts";
+import { AUTHOR, expectTasksToLand } from "../testing/landed-task.ts";
 import { type Build, buildGo, buildJava, GO, JAVA, outputOf } from "../testing/toolchains.ts";
 
 /* One file for both SDKs, so that each is compiled once and they share a gateway and its restart. */
@@ -25,22 +25,6 @@ const test = testWith("Go", "Java");
 const sample = useSample();
 const LANGUAGES = ["go", "java"] as const;
 const TIMEOUT_MS = 120_000;
-/** Statements that land the session in the first argument, and print the result. */
-const LANDING = {
-  Go: `landing, err := client.Landings.Create(ctx, os.Args[1], diminuendo.NewLanding{MaxRounds: diminuendo.Ptr[int64](0)})
-    for err == nil && landing.State != "landed" && landing.State != "held" {
-      time.Sleep(100 * time.Millisecond)
-      landing, err = client.Landings.Read(ctx, os.Args[1], landing.ID)
-    }
-    check(err)
-    fmt.Print(landing.State, " ", *landing.Commit)`,
-  Java: `var landing = client.landings().create(args[0], NewLanding.builder().maxRounds(0).build());
-    while (!landing.state().matches("landed|held")) {
-      Thread.sleep(100);
-      landing = client.landings().read(args[0], landing.id());
-    }
-    System.out.print(landing.state() + " " + landing.commit());`,
-};
 
 let folder: string;
 let gateway: GatewayProcess;
@@ -50,7 +34,7 @@ beforeAll(async () => {
   if (!has("Go") || !has("Java")) return;
   folder = mkdtempSync(join(tmpdir(), "diminuendo-sdks-"));
   const AGENTS_FILE = join(folder, "agents.json");
-  writeFileSync(AGENTS_FILE, JSON.stringify({ test: testAgentEntry() }));
+  writeFileSync(AGENTS_FILE, JSON.stringify({ test: testAgentEntry(), author: AUTHOR }));
   gateway = await GatewayProcess.startWithoutEnd({ dataDir: join(folder, "data"), env: { AGENTS_FILE, LOG_LEVEL: "warn" } });
   const check = "func check(err error) { if err != nil { log.Fatal(err) } }";
   const [go, java] = await Promise.all([
@@ -76,7 +60,7 @@ afterAll(async () => {
 function programsOf(language: "Go" | "Java", around: (statements: string) => string): Record<string, string> {
   const read = (path: string) => readFileSync(join(ROOT, path), "utf8").replaceAll("http://127.0.0.1:8080", gateway.url);
   const blocks = (path: string) => read(path).match(new RegExp(`(?<=\`\`\`${language}\n).*?(?=\`\`\`)`, "gis")) ?? [];
-  const [turn = "", calls = ""] = blocks(`clients/${language.toLowerCase()}/README.md`);
+  const [turn = "", calls = "", landing = ""] = blocks(`clients/${language.toLowerCase()}/README.md`);
   const [opening = ""] = blocks("generated/reference/index.md");
   const samples: string[] = [];
   JSON.parse(read("generated/openapi/gateway.json"), (_, value) => {
@@ -89,7 +73,7 @@ function programsOf(language: "Go" | "Java", around: (statements: string) => str
     .oneIn(10, samples)
     .map((code) => (language === "Go" ? `_ = func() {\n${code}}` : `{ AutoCloseable sample = () -> {\n${code}}; }`));
   const all = [calls, ...functions].map((code) => `{\n${code}\n}`).join("\n");
-  return { turn, opening, calls: around(all), landing: around(LANDING[language]) };
+  return { turn, opening, calls: around(all), landing: around(landing) };
 }
 
 async function api<Result>(path: string, body?: object): Promise<Result> {
@@ -113,15 +97,11 @@ test.each(LANGUAGES)("%s: the calls of the README and the opening of the referen
   expect(await outputOf(folder, sdks[language].program("opening"))).toMatch(/Hello again\s*$/);
 });
 
-test.each(LANGUAGES)("%s: a session lands in its folder", async (language) => {
-  const location = await createRepository();
-  const repository = await api<Repository>("repositories", { kind: "folder", location, testCommand: "test -e work.txt" });
-  const { id } = await api<Session>("sessions", { agentType: "echo", source: { repositoryId: repository.id } });
-  await api("turns", { sessionId: id, text: "Add a file" });
-  writeFileSync(join(gateway.dataDir, "sessions", id, "workspace/work.txt"), language);
-  const output = await outputOf(folder, [...sdks[language].program("landing"), id]);
-  expect([output, await git(location, "show", "HEAD:work.txt")]).toEqual([`landed ${await git(location, "rev-parse", "HEAD")}`, language]);
-});
+test("the programs of the READMEs land a task across kill -9", () =>
+  expectTasksToLand(
+    gateway,
+    LANGUAGES.map((language) => (args) => outputOf(folder, [...sdks[language].program("landing"), ...args])),
+  ));
 
 test("both pass the table of transport failures and the scenarios of server-sent events", async () => {
   const port = Number(new URL(gateway.url).port);

@@ -95,7 +95,7 @@ func WithTimeout(timeout time.Duration) Option {
 }
 
 // WithPatience sets how long work that has begun waits for a gateway that is unreachable: [TurnsService.Run],
-// a slow request, and the answers of [Client.Allow] and its siblings. The default is 2 minutes.
+// a slow request, a Wait, and the answers of [Client.Allow] and its siblings. The default is 2 minutes.
 func WithPatience(patience time.Duration) Option {
 	return func(c *Client) { c.patience = patience }
 }

@@ -45,6 +45,7 @@ type call struct {
 	mediaType string
 	statuses  []int
 	mode      mode
+	ends      *ends
 	options   []CallOption
 }
 
@@ -57,6 +58,7 @@ type request struct {
 	content        []byte
 	responseHeader *http.Header
 	onProgress     func(RequestProgress)
+	untilFinal     bool
 	// mayHaveArrived is true once an attempt may have taken effect.
 	mayHaveArrived bool
 	// isPatient is true for work that has begun, which waits for a gateway that is unreachable.

@@ -933,6 +933,13 @@ func (s *RepositoriesService) Read(ctx context.Context, repositoryID string, opt
 	return fetch[*Repository](ctx, s.client, &call{route: "GET /api/v1/repositories/{repositoryId}", path: []any{repositoryID}, statuses: []int{200}, options: options})
 }
 
+// Wait repeats `GET /api/v1/repositories/{repositoryId}` until the work has ended, and returns it.
+//
+// The work has ended if `state` is `ready` or `failed`.
+func (s *RepositoriesService) Wait(ctx context.Context, repositoryID string, options ...CallOption) (*Repository, error) {
+	return fetch[*Repository](ctx, s.client, &call{route: "GET /api/v1/repositories/{repositoryId}", path: []any{repositoryID}, statuses: []int{200}, ends: &ends{"state", []string{"ready", "failed"}, []string{}}, options: options})
+}
+
 // Update updates a repository. Omitted fields stay unchanged. Fails with `CONFLICT` if another repository has the new location, and with
 // `INVALID_MESSAGE` for another `kind`.
 //
@@ -1410,6 +1417,14 @@ func (s *ComparisonsService) Read(ctx context.Context, comparisonID string, opti
 	return fetch[*Comparison](ctx, s.client, &call{route: "GET /api/v1/comparisons/{comparisonId}", path: []any{comparisonID}, statuses: []int{200}, options: options})
 }
 
+// Wait repeats `GET /api/v1/comparisons/{comparisonId}` until the work has ended, and returns it.
+//
+// The work has ended if `state` is `ready`, `stopped` or `kept`.
+// A wait also ends for a person, if `needsPerson` is true.
+func (s *ComparisonsService) Wait(ctx context.Context, comparisonID string, options ...CallOption) (*Comparison, error) {
+	return fetch[*Comparison](ctx, s.client, &call{route: "GET /api/v1/comparisons/{comparisonId}", path: []any{comparisonID}, statuses: []int{200}, ends: &ends{"state", []string{"ready", "stopped", "kept"}, []string{}}, options: options})
+}
+
 // ReadRun returns a test run. It has the whole stored output.
 //
 // `GET /api/v1/comparisons/{comparisonId}/runs/{runId}`. Requires `session:read`.
@@ -1504,6 +1519,14 @@ func (s *ReviewsService) Read(ctx context.Context, sessionID string, reviewID st
 	return fetch[*Review](ctx, s.client, &call{route: "GET /api/v1/sessions/{sessionId}/reviews/{reviewId}", path: []any{sessionID, reviewID}, statuses: []int{200}, options: options})
 }
 
+// Wait repeats `GET /api/v1/sessions/{sessionId}/reviews/{reviewId}` until the work has ended, and returns it.
+//
+// The work has ended if `state` is `ready`, `stopped` or `failed`.
+// A wait also ends for a person, if `state` is `waiting` or `needsPerson` is true.
+func (s *ReviewsService) Wait(ctx context.Context, sessionID string, reviewID string, options ...CallOption) (*Review, error) {
+	return fetch[*Review](ctx, s.client, &call{route: "GET /api/v1/sessions/{sessionId}/reviews/{reviewId}", path: []any{sessionID, reviewID}, statuses: []int{200}, ends: &ends{"state", []string{"ready", "stopped", "failed"}, []string{"waiting"}}, options: options})
+}
+
 // Send sends findings to the author. They become its next prompt, with their tests. After that turn, the reviewer's versions of the tests run
 // again. Fails with `INVALID_STATE` while a review of the session is running, or if there is nothing to send.
 //
@@ -1555,6 +1578,13 @@ func (s *SessionTestsService) Read(ctx context.Context, sessionID string, option
 	return fetch[*SessionTestRun](ctx, s.client, &call{route: "GET /api/v1/sessions/{sessionId}/tests", path: []any{sessionID}, statuses: []int{200}, options: options})
 }
 
+// Wait repeats `GET /api/v1/sessions/{sessionId}/tests` until the work has ended, and returns it.
+//
+// The work has ended if `status` is `passed`, `failed`, `incompatible`, `timed_out`, `error` or `cancelled`.
+func (s *SessionTestsService) Wait(ctx context.Context, sessionID string, options ...CallOption) (*SessionTestRun, error) {
+	return fetch[*SessionTestRun](ctx, s.client, &call{route: "GET /api/v1/sessions/{sessionId}/tests", path: []any{sessionID}, statuses: []int{200}, ends: &ends{"status", []string{"passed", "failed", "incompatible", "timed_out", "error", "cancelled"}, []string{}}, options: options})
+}
+
 // LandingsService has the endpoints of Client.Landings.
 type LandingsService struct{ client *Client }
 
@@ -1599,6 +1629,14 @@ func (s *LandingsService) ListAll(ctx context.Context, params LandingsListParams
 // `GET /api/v1/sessions/{sessionId}/landings/{landingId}`. Requires `session:read`.
 func (s *LandingsService) Read(ctx context.Context, sessionID string, landingID string, options ...CallOption) (*Landing, error) {
 	return fetch[*Landing](ctx, s.client, &call{route: "GET /api/v1/sessions/{sessionId}/landings/{landingId}", path: []any{sessionID, landingID}, statuses: []int{200}, options: options})
+}
+
+// Wait repeats `GET /api/v1/sessions/{sessionId}/landings/{landingId}` until the work has ended, and returns it.
+//
+// The work has ended if `state` is `landed`, `ready` or `stopped`.
+// A wait also ends for a person, if `state` is `held` or `needsPerson` is true.
+func (s *LandingsService) Wait(ctx context.Context, sessionID string, landingID string, options ...CallOption) (*Landing, error) {
+	return fetch[*Landing](ctx, s.client, &call{route: "GET /api/v1/sessions/{sessionId}/landings/{landingId}", path: []any{sessionID, landingID}, statuses: []int{200}, ends: &ends{"state", []string{"landed", "ready", "stopped"}, []string{"held"}}, options: options})
 }
 
 // Approve continues a held landing. The present files and their tests become the approved ones, and the limits of rounds and cost begin again.
@@ -1872,7 +1910,7 @@ func (s *AgentsService) Delete(ctx context.Context, agentType string, options ..
 // AgentSignInsService has the endpoints of Client.AgentSignIns.
 type AgentSignInsService struct{ client *Client }
 
-// Start starts a sign-in of an agent's program. Read the sign-in until it has a `url`, and then until it has ended. It fails after
+// Start starts a sign-in of an agent's program. Wait until it has a `url`, and then until it has ended. It fails after
 // `agentSignInTimeout`, and if the agent has no sign-in. A running sign-in of the same agent on the same gateway is cancelled.
 //
 // `POST /api/v1/agent-sign-ins`.
@@ -1885,6 +1923,14 @@ func (s *AgentSignInsService) Start(ctx context.Context, body AgentSignInRequest
 // `GET /api/v1/agent-sign-ins/{signInId}`.
 func (s *AgentSignInsService) Read(ctx context.Context, signInID string, options ...CallOption) (*AgentSignIn, error) {
 	return fetch[*AgentSignIn](ctx, s.client, &call{route: "GET /api/v1/agent-sign-ins/{signInId}", path: []any{signInID}, statuses: []int{200}, options: options})
+}
+
+// Wait repeats `GET /api/v1/agent-sign-ins/{signInId}` until the work has ended, and returns it.
+//
+// The work has ended if `status` is `complete`, `failed` or `cancelled`.
+// A wait also ends for a person, if `status` is `waiting`.
+func (s *AgentSignInsService) Wait(ctx context.Context, signInID string, options ...CallOption) (*AgentSignIn, error) {
+	return fetch[*AgentSignIn](ctx, s.client, &call{route: "GET /api/v1/agent-sign-ins/{signInId}", path: []any{signInID}, statuses: []int{200}, ends: &ends{"status", []string{"complete", "failed", "cancelled"}, []string{"waiting"}}, options: options})
 }
 
 // SendCode passes a code to the agent. Fails with `CONFLICT` unless `needsCode` is true.
@@ -1924,13 +1970,27 @@ func (s *AgentProgramsService) ReadNewest(ctx context.Context, programID string,
 	return fetch[*AgentProgramVersion](ctx, s.client, &call{route: "GET /api/v1/agent-programs/{programId}/newest", path: []any{programID}, statuses: []int{200}, options: options})
 }
 
-// Install starts to install a version of a program for all tenants. List the programs until its `installation` has ended. Agents that start
+// Install starts to install a version of a program for all tenants. Responds before the installation has ended. Agents that start
 // afterwards run this version, until a release of the gateway tests a newer one. Running agents keep theirs. Fails with `CONFLICT`
 // while the gateway installs another version, and if `usesOwnCommand` is true.
 //
 // `POST /api/v1/agent-programs/{programId}/install`.
 func (s *AgentProgramsService) Install(ctx context.Context, programID string, body AgentProgramVersion, options ...CallOption) (*ProgramInstallation, error) {
 	return fetch[*ProgramInstallation](ctx, s.client, &call{route: "POST /api/v1/agent-programs/{programId}/install", path: []any{programID}, body: body, statuses: []int{202}, mode: modeKeyed, options: options})
+}
+
+// ReadInstallation returns the last installation of a program. Fails with `NOT_FOUND` if no running gateway has begun one.
+//
+// `GET /api/v1/agent-programs/{programId}/installation`. Requires `credential:manage`.
+func (s *AgentProgramsService) ReadInstallation(ctx context.Context, programID string, options ...CallOption) (*ProgramInstallation, error) {
+	return fetch[*ProgramInstallation](ctx, s.client, &call{route: "GET /api/v1/agent-programs/{programId}/installation", path: []any{programID}, statuses: []int{200}, options: options})
+}
+
+// WaitForInstallation repeats `GET /api/v1/agent-programs/{programId}/installation` until the work has ended, and returns it.
+//
+// The work has ended if `state` is `complete` or `failed`.
+func (s *AgentProgramsService) WaitForInstallation(ctx context.Context, programID string, options ...CallOption) (*ProgramInstallation, error) {
+	return fetch[*ProgramInstallation](ctx, s.client, &call{route: "GET /api/v1/agent-programs/{programId}/installation", path: []any{programID}, statuses: []int{200}, ends: &ends{"state", []string{"complete", "failed"}, []string{}}, options: options})
 }
 
 // ModelListsService has the endpoints of Client.ModelLists.
@@ -2670,6 +2730,13 @@ func (s *JobsService) Read(ctx context.Context, jobID string, options ...CallOpt
 	return fetch[*Job](ctx, s.client, &call{route: "GET /api/v1/jobs/{jobId}", path: []any{jobID}, statuses: []int{200}, options: options})
 }
 
+// Wait repeats `GET /api/v1/jobs/{jobId}` until the work has ended, and returns it.
+//
+// The work has ended if `state` is `done`, `dead` or `cancelled`.
+func (s *JobsService) Wait(ctx context.Context, jobID string, options ...CallOption) (*Job, error) {
+	return fetch[*Job](ctx, s.client, &call{route: "GET /api/v1/jobs/{jobId}", path: []any{jobID}, statuses: []int{200}, ends: &ends{"state", []string{"done", "dead", "cancelled"}, []string{}}, options: options})
+}
+
 // Cancel cancels a job. If it is running, it is interrupted, and its result is discarded. Cancelling a cancelled job changes nothing. Fails with
 // `CONFLICT` if the job has ended otherwise, or if a schedule, a turn, a comparison or a review depends on it: stop that instead.
 //
@@ -2994,7 +3061,7 @@ func (s *PersonalCredentialsService) Delete(ctx context.Context, name string, op
 // PersonalSignInsService has the endpoints of Client.PersonalSignIns.
 type PersonalSignInsService struct{ client *Client }
 
-// Start starts a sign-in of the caller at the provider of an agent. Read it until it has a `url`, and then until it has ended. It fails after
+// Start starts a sign-in of the caller at the provider of an agent. Wait until it has a `url`, and then until it has ended. It fails after
 // `agentSignInTimeout`, and if the agent has no sign-in that the gateway can store. A running sign-in of the caller on the same gateway
 // is cancelled.
 //
@@ -3008,6 +3075,14 @@ func (s *PersonalSignInsService) Start(ctx context.Context, body AgentSignInRequ
 // `GET /api/v1/me/agent-sign-ins/{signInId}`. Requires `session:create`.
 func (s *PersonalSignInsService) Read(ctx context.Context, signInID string, options ...CallOption) (*AgentSignIn, error) {
 	return fetch[*AgentSignIn](ctx, s.client, &call{route: "GET /api/v1/me/agent-sign-ins/{signInId}", path: []any{signInID}, statuses: []int{200}, options: options})
+}
+
+// Wait repeats `GET /api/v1/me/agent-sign-ins/{signInId}` until the work has ended, and returns it.
+//
+// The work has ended if `status` is `complete`, `failed` or `cancelled`.
+// A wait also ends for a person, if `status` is `waiting`.
+func (s *PersonalSignInsService) Wait(ctx context.Context, signInID string, options ...CallOption) (*AgentSignIn, error) {
+	return fetch[*AgentSignIn](ctx, s.client, &call{route: "GET /api/v1/me/agent-sign-ins/{signInId}", path: []any{signInID}, statuses: []int{200}, ends: &ends{"status", []string{"complete", "failed", "cancelled"}, []string{"waiting"}}, options: options})
 }
 
 // SendCode passes a code to the agent of the caller's sign-in. Fails with `CONFLICT` unless `needsCode` is true.
@@ -3289,6 +3364,13 @@ func (s *TenantsService) Create(ctx context.Context, body NewTenant, options ...
 // `GET /api/v1/tenants/{tenantId}`.
 func (s *TenantsService) Read(ctx context.Context, tenantID string, options ...CallOption) (*Tenant, error) {
 	return fetch[*Tenant](ctx, s.client, &call{route: "GET /api/v1/tenants/{tenantId}", path: []any{tenantID}, statuses: []int{200}, options: options})
+}
+
+// Wait repeats `GET /api/v1/tenants/{tenantId}` until the work has ended, and returns it.
+//
+// The work has ended if `state` is `active`, `suspended`, `archived` or `purged`.
+func (s *TenantsService) Wait(ctx context.Context, tenantID string, options ...CallOption) (*Tenant, error) {
+	return fetch[*Tenant](ctx, s.client, &call{route: "GET /api/v1/tenants/{tenantId}", path: []any{tenantID}, statuses: []int{200}, ends: &ends{"state", []string{"active", "suspended", "archived", "purged"}, []string{}}, options: options})
 }
 
 // Update changes the name or the note of a tenant. Fails with `CONFLICT` once a purge has started.
@@ -3677,6 +3759,14 @@ func (s *AutomationRunsService) Read(ctx context.Context, runID string, options 
 	return fetch[*RecordedRun](ctx, s.client, &call{route: "GET /api/v1/automation-runs/{runId}", path: []any{runID}, statuses: []int{200}, options: options})
 }
 
+// Wait repeats `GET /api/v1/automation-runs/{runId}` until the work has ended, and returns it.
+//
+// The work has ended if `status` is `succeeded`, `failed`, `cancelled`, `skipped` or `missed`.
+// A wait also ends for a person, if `status` is `waiting` or `needsPerson` is true.
+func (s *AutomationRunsService) Wait(ctx context.Context, runID string, options ...CallOption) (*RecordedRun, error) {
+	return fetch[*RecordedRun](ctx, s.client, &call{route: "GET /api/v1/automation-runs/{runId}", path: []any{runID}, statuses: []int{200}, ends: &ends{"status", []string{"succeeded", "failed", "cancelled", "skipped", "missed"}, []string{"waiting"}}, options: options})
+}
+
 // Cancel cancels a run, and stops its turn. Fails with `INVALID_STATE` if the run has ended. For automations of others, requires
 // `automation:manage`.
 //
@@ -3745,6 +3835,13 @@ func (s *ExportsService) Read(ctx context.Context, exportID string, options ...C
 	return fetch[*Export](ctx, s.client, &call{route: "GET /api/v1/exports/{exportId}", path: []any{exportID}, statuses: []int{200}, options: options})
 }
 
+// Wait repeats `GET /api/v1/exports/{exportId}` until the work has ended, and returns it.
+//
+// The work has ended if `state` is `done`, `failed` or `cancelled`.
+func (s *ExportsService) Wait(ctx context.Context, exportID string, options ...CallOption) (*Export, error) {
+	return fetch[*Export](ctx, s.client, &call{route: "GET /api/v1/exports/{exportId}", path: []any{exportID}, statuses: []int{200}, ends: &ends{"state", []string{"done", "failed", "cancelled"}, []string{}}, options: options})
+}
+
 // Problems lists the items that an export has left out, at most `transferProblems`. The list is empty until the export is done.
 //
 // `GET /api/v1/exports/{exportId}/problems`. Requires `session:read`.
@@ -3808,6 +3905,13 @@ func (s *ImportsService) Create(ctx context.Context, body NewImport, options ...
 // `GET /api/v1/imports/{importId}`. Requires `session:read`.
 func (s *ImportsService) Read(ctx context.Context, importID string, options ...CallOption) (*Import, error) {
 	return fetch[*Import](ctx, s.client, &call{route: "GET /api/v1/imports/{importId}", path: []any{importID}, statuses: []int{200}, options: options})
+}
+
+// Wait repeats `GET /api/v1/imports/{importId}` until the work has ended, and returns it.
+//
+// The work has ended if `state` is `done`, `failed` or `cancelled`.
+func (s *ImportsService) Wait(ctx context.Context, importID string, options ...CallOption) (*Import, error) {
+	return fetch[*Import](ctx, s.client, &call{route: "GET /api/v1/imports/{importId}", path: []any{importID}, statuses: []int{200}, ends: &ends{"state", []string{"done", "failed", "cancelled"}, []string{}}, options: options})
 }
 
 // Problems lists the bad entries and the warnings of an import, at most `transferProblems`. The list is empty until the import is done.

@@ -6854,6 +6854,8 @@ type Comparison struct {
 	//   - `stopped`: a user has stopped it.
 	//   - `kept`: a user has kept one attempt.
 	State ComparisonState `json:"state"`
+	// True while an attempt is `waiting`.
+	NeedsPerson *bool `json:"needsPerson,omitzero"`
 	// Number of the round that the results belong to. Feedback and retesting each begin a new one.
 	Round int64 `json:"round"`
 	// Registered repository of the session.
@@ -7120,6 +7122,8 @@ type Review struct {
 	//   - `stopped`: a user has stopped it before its findings were tested.
 	//   - `failed`: it has no findings, and `message` has the reason.
 	State ReviewState `json:"state"`
+	// True if the state is `fixing`, and the author waits for an answer.
+	NeedsPerson *bool `json:"needsPerson,omitzero"`
 	// Agent that reviews.
 	AgentType string `json:"agentType"`
 	// Session of the reviewer, which has `metadata.review` and is archived when the reviewer ends. Absent until it exists.
@@ -7459,6 +7463,9 @@ type Landing struct {
 	Reviewer *string `json:"reviewer,omitzero"`
 	// True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none.
 	LacksFixCommand *bool `json:"lacksFixCommand,omitzero"`
+	// True if it is not held, but cannot continue without a person. Its agent or reviewer waits for an answer, its pull request for a review,
+	// or an earlier task is held or not landing. `message` has the reason.
+	NeedsPerson *bool `json:"needsPerson,omitzero"`
 	// Present in reads and lists while it is queued, or has its turn to be tested and merged.
 	Queue *LandingQueue `json:"queue,omitzero"`
 	// Present while it is waiting, except for other tasks: the time at which the gateway tries again, unless the cause ends earlier.
@@ -11534,6 +11541,8 @@ type RecordedRun struct {
 	PlannedAt time.Time `json:"plannedAt"`
 	// Reason why the run does not start although it is the next one. Absent for other runs.
 	HeldBy *RunHold `json:"heldBy,omitzero"`
+	// True if it is `running`, and its agent waits for an answer. Only present when a single run is read.
+	NeedsPerson *bool `json:"needsPerson,omitzero"`
 	// Run that this one repeats, with the same input. Absent for a first run.
 	RetryOf *string `json:"retryOf,omitzero"`
 	// Run that repeats this one. Absent if there is none.

@@ -19,6 +19,9 @@ const (
 
 // complete sends a request until its work has ended, and decodes the result.
 func (c *Client) complete(ctx context.Context, r *request, result any) error {
+	if r.ends != nil {
+		return c.waitForWork(ctx, r, result)
+	}
 	if r.mode == modeJob {
 		return c.completeJob(ctx, r, result)
 	}

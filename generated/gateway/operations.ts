@@ -2287,6 +2287,13 @@ export interface AgentProgramsInstallInput {
 
 export type AgentProgramsInstallResult = { status: 202; body: ProgramInstallation };
 
+export interface AgentProgramsReadInstallationInput {
+  /** The `id` of a listed program, for example `claude-code`. */
+  programId: string;
+}
+
+export type AgentProgramsReadInstallationResult = { status: 200; body: ProgramInstallation };
+
 export interface ModelListsCreateInput {
   body: ModelListRequest;
 }
@@ -5506,7 +5513,7 @@ export interface AgentsOperations<Call> {
 
 export interface AgentSignInsOperations<Call> {
   /**
-   * Starts a sign-in of an agent's program. Read the sign-in until it has a `url`, and then until it has ended. It fails after
+   * Starts a sign-in of an agent's program. Wait until it has a `url`, and then until it has ended. It fails after
    * `agentSignInTimeout`, and if the agent has no sign-in. A running sign-in of the same agent on the same gateway is cancelled.
    */
   readonly start: (input: AgentSignInsStartInput, call: Call) => Promise<AgentSignInsStartResult>;
@@ -5532,11 +5539,14 @@ export interface AgentProgramsOperations<Call> {
   readonly readNewest: (input: AgentProgramsReadNewestInput, call: Call) => Promise<AgentProgramsReadNewestResult>;
 
   /**
-   * Starts to install a version of a program for all tenants. List the programs until its `installation` has ended. Agents that start
+   * Starts to install a version of a program for all tenants. Responds before the installation has ended. Agents that start
    * afterwards run this version, until a release of the gateway tests a newer one. Running agents keep theirs. Fails with `CONFLICT`
    * while the gateway installs another version, and if `usesOwnCommand` is true.
    */
   readonly install: (input: AgentProgramsInstallInput, call: Call) => Promise<AgentProgramsInstallResult>;
+
+  /** Returns the last installation of a program. Fails with `NOT_FOUND` if no running gateway has begun one. */
+  readonly readInstallation: (input: AgentProgramsReadInstallationInput, call: Call) => Promise<AgentProgramsReadInstallationResult>;
 }
 
 export interface ModelListsOperations<Call> {
@@ -6149,7 +6159,7 @@ export interface PersonalCredentialsOperations<Call> {
 
 export interface PersonalSignInsOperations<Call> {
   /**
-   * Starts a sign-in of the caller at the provider of an agent. Read it until it has a `url`, and then until it has ended. It fails after
+   * Starts a sign-in of the caller at the provider of an agent. Wait until it has a `url`, and then until it has ended. It fails after
    * `agentSignInTimeout`, and if the agent has no sign-in that the gateway can store. A running sign-in of the caller on the same gateway
    * is cancelled.
    */

@@ -157,6 +157,7 @@ export const PATHS = {
   "AgentPrograms.list": "/api/v1/agent-programs",
   "AgentPrograms.readNewest": "/api/v1/agent-programs/{programId}/newest",
   "AgentPrograms.install": "/api/v1/agent-programs/{programId}/install",
+  "AgentPrograms.readInstallation": "/api/v1/agent-programs/{programId}/installation",
   "ModelLists.create": "/api/v1/model-lists",
   "SessionMcpServers.list": "/api/v1/sessions/{sessionId}/mcp-servers",
   "SessionMcpServers.write": "/api/v1/sessions/{sessionId}/mcp-servers/{name}",

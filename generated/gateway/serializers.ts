@@ -1070,6 +1070,7 @@ export function serializeBranchName(value: BranchName): string {
 
 export function serializeComparison(value: Comparison): string {
   let json = "{\"id\":\"" + value.id + "\",\"sessionId\":\"" + value.sessionId + "\",\"name\":" + JSON.stringify(value.name) + ",\"text\":" + JSON.stringify(value.text) + ",\"state\":\"" + value.state + "\",\"round\":" + jsonNumber(value.round) + ",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"createdAt\":\"" + value.createdAt + "\",\"updatedAt\":\"" + value.updatedAt + "\",\"base\":" + writeComparisonBase(value.base) + ",\"attempts\":" + `[${value.attempts.map(serializeAttempt).join(",")}]`;
+  if (value.needsPerson !== undefined) json += ",\"needsPerson\":" + value.needsPerson;
   if (value.repositoryId !== undefined) json += ",\"repositoryId\":\"" + value.repositoryId + "\"";
   if (value.testCommand !== undefined) json += ",\"testCommand\":" + JSON.stringify(value.testCommand);
   if (value.hint !== undefined) json += ",\"hint\":" + JSON.stringify(value.hint);
@@ -1106,6 +1107,7 @@ export function serializeComparedFilePage(value: ComparedFilePage): string {
 
 export function serializeReview(value: Review): string {
   let json = "{\"id\":\"" + value.id + "\",\"sessionId\":\"" + value.sessionId + "\",\"state\":\"" + value.state + "\",\"agentType\":" + JSON.stringify(value.agentType) + ",\"checkpoint\":" + JSON.stringify(value.checkpoint) + ",\"isOutdated\":" + value.isOutdated + ",\"isAutomatic\":" + value.isAutomatic + ",\"findings\":" + `[${value.findings.map(serializeFinding).join(",")}]` + ",\"createdBy\":" + JSON.stringify(value.createdBy) + ",\"createdAt\":\"" + value.createdAt + "\",\"updatedAt\":\"" + value.updatedAt + "\"";
+  if (value.needsPerson !== undefined) json += ",\"needsPerson\":" + value.needsPerson;
   if (value.reviewerSessionId !== undefined) json += ",\"reviewerSessionId\":\"" + value.reviewerSessionId + "\"";
   if (value.testCommand !== undefined) json += ",\"testCommand\":" + JSON.stringify(value.testCommand);
   if (value.message !== undefined) json += ",\"message\":" + JSON.stringify(value.message);
@@ -1155,6 +1157,7 @@ export function serializeLanding(value: Landing): string {
   if (value.discardId !== undefined) json += ",\"discardId\":\"" + value.discardId + "\"";
   if (value.reviewer !== undefined) json += ",\"reviewer\":" + JSON.stringify(value.reviewer);
   if (value.lacksFixCommand !== undefined) json += ",\"lacksFixCommand\":" + value.lacksFixCommand;
+  if (value.needsPerson !== undefined) json += ",\"needsPerson\":" + value.needsPerson;
   if (value.queue !== undefined) json += ",\"queue\":" + serializeLandingQueue(value.queue);
   if (value.retryAt !== undefined) json += ",\"retryAt\":\"" + value.retryAt + "\"";
   if (value.pullRequestUrl !== undefined) json += ",\"pullRequestUrl\":" + JSON.stringify(value.pullRequestUrl);
@@ -1748,6 +1751,7 @@ export function serializePlannedRuns(value: PlannedRuns): string {
 export function serializeRecordedRun(value: RecordedRun): string {
   let json = "{\"id\":\"" + value.id + "\",\"automationId\":\"" + value.automationId + "\",\"status\":\"" + value.status + "\",\"cause\":\"" + value.cause + "\",\"plannedAt\":\"" + value.plannedAt + "\"";
   if (value.heldBy !== undefined) json += ",\"heldBy\":\"" + value.heldBy + "\"";
+  if (value.needsPerson !== undefined) json += ",\"needsPerson\":" + value.needsPerson;
   if (value.retryOf !== undefined) json += ",\"retryOf\":\"" + value.retryOf + "\"";
   if (value.retriedBy !== undefined) json += ",\"retriedBy\":\"" + value.retriedBy + "\"";
   if (value.retryable !== undefined) json += ",\"retryable\":true";

@@ -2859,6 +2859,8 @@ export interface Comparison {
   /** Prompt that every attempt received. */
   text: Prompt;
   state: ComparisonState;
+  /** True while an attempt is `waiting`. */
+  needsPerson?: boolean;
   /** Number of the round that the results belong to. Feedback and retesting each begin a new one. */
   round: number;
   /** Registered repository of the session. */
@@ -6825,6 +6827,11 @@ export interface Landing {
   reviewer?: AgentType;
   /** True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none. */
   lacksFixCommand?: boolean;
+  /**
+   * True if it is not held, but cannot continue without a person. Its agent or reviewer waits for an answer, its pull request for a review,
+   * or an earlier task is held or not landing. `message` has the reason.
+   */
+  needsPerson?: boolean;
   /** Present in reads and lists while it is queued, or has its turn to be tested and merged. */
   queue?: LandingQueue;
   /** Present while it is waiting, except for other tasks: the time at which the gateway tries again, unless the cause ends earlier. */
@@ -9473,6 +9480,8 @@ export interface RecordedRun {
   plannedAt: Instant;
   /** Reason why the run does not start although it is the next one. Absent for other runs. */
   heldBy?: RunHold;
+  /** True if it is `running`, and its agent waits for an answer. Only present when a single run is read. */
+  needsPerson?: boolean;
   /** Run that this one repeats, with the same input. Absent for a first run. */
   retryOf?: AutomationRunId;
   /** Run that repeats this one. Absent if there is none. */
@@ -10007,6 +10016,8 @@ export interface Review {
   /** Session whose work is reviewed. Those who can see it can see the review. */
   sessionId: SessionId;
   state: ReviewState;
+  /** True if the state is `fixing`, and the author waits for an answer. */
+  needsPerson?: boolean;
   /** Agent that reviews. */
   agentType: AgentType;
   /** Session of the reviewer, which has `metadata.review` and is archived when the reviewer ends. Absent until it exists. */

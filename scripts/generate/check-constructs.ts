@@ -4,6 +4,7 @@ import { partsOf } from "../../spec/protocol/src/schema-parts.ts";
 import { RESERVED_NAMES } from "../../spec/protocol/src/validation/generated-names.ts";
 import { reachableDefinitions, referencesOf } from "./client-parts.ts";
 import { isName } from "./emit/python/source.ts";
+import { checkWait } from "./emit/waits.ts";
 import { operationError, SpecError } from "./spec-error.ts";
 
 const IDENTIFIER = /^(?=.*[A-Za-z])[\p{L}_][\p{L}\w]*$/u;
@@ -34,6 +35,7 @@ function checkOperation(protocol: ProtocolModel, operation: OperationModel): voi
   if (operation.takesOtherMedia !== undefined)
     throw operationError(operation, `cannot take ${operation.takesOtherMedia}. Declare its body as application/json.`);
   if (operation.hasOptionalBody) throw operationError(operation, "cannot have an optional body. Make the fields optional instead.");
+  checkWait(protocol, operation);
   for (const parameter of parameters) {
     const problem = parameterProblem(protocol, parameter);
     if (problem !== null) throw operationError({ resource, name: `${name}.${parameter.name}` }, problem);

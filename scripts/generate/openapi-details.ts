@@ -37,6 +37,7 @@ export function withDetails(openapi: OpenApi, protocol: ProtocolModel, examples:
       if (resolved(protocol, operation.parameters.find(({ wireName }) => wireName === shared.name)?.schema ?? {}).items)
         shared.explode = true;
     }
+    if (operation.longRunning) found["x-long-running"] = operation.longRunning;
     exemplifyParameters(found, operation, protocol, examples.full);
     exemplifyBody(found, operation, examples.full);
     for (const [status, response] of Object.entries(found.responses)) describe(status, response, operation, protocol, examples.full);

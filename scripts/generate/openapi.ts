@@ -1,6 +1,6 @@
 import { STATUS_CODES } from "node:http";
 import { isDeepStrictEqual } from "node:util";
-import type { OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
+import type { OperationModel, ProtocolModel, WorkStates } from "@diminuendo/typespec-protocol/model";
 import type { SecurityScheme } from "../../spec/protocol/src/emit/asyncapi.ts";
 import { discriminated } from "../../spec/protocol/src/emit/discriminator.ts";
 import type { DocumentHead } from "../../spec/protocol/src/emit/document.ts";
@@ -34,6 +34,7 @@ export interface OpenApiOperation {
   "x-essential"?: boolean;
   "x-badges"?: { name: string }[];
   "x-permissions"?: string[];
+  "x-long-running"?: WorkStates;
   security?: Record<string, string[]>[];
   parameters?: { $ref?: string; name?: string; description?: string; example?: unknown; explode?: boolean }[];
   requestBody?: { content: Record<string, OpenApiContent> };

@@ -32,6 +32,7 @@ async function blamed(code: string): Promise<string> {
 }
 
 const returning = (name: string, fields = "a?: string[]") => `model \`${name}\` { ${fields} } interface Pets { read(): \`${name}\` }`;
+const waiting = (states: string) => `model Pet { state: "a" | "b" | "c" } interface Pets { @longRunning(#{ ${states} }) read(): Pet }`;
 const taking = (parameters: string) => `model Pet { id: string } interface Pets { @post add(${parameters}): void }`;
 
 test.each("Retry Client Unknown Services String List Builder Variant Promise Request TypedDict list class None Größe".split(" "))(
@@ -57,6 +58,10 @@ test.each([
   [`enum Size { m, M } ${returning("Pet", "size: Size")}`, "Size.m,Size.M"],
   [`enum Pet { toy } ${returning("PetToy", "pet: Pet")}`, "Pet.toy,PetToy"],
   [`union Builder { { a: string }, { b: string } } ${returning("Pet", "by: Builder")}`, "Builder"],
+  [waiting('property: "state", running: #["a"], final: #["b"]'), "Pets.read"],
+  [waiting('property: "state", running: #["a", "b"], final: #["b", "c"]'), "Pets.read"],
+  [waiting('property: "status", running: #["a"], final: #["b", "c"]'), "Pets.read"],
+  [waiting('property: "state", running: #["a"], final: #["b", "c"]'), ""],
   ["interface Close { read(): void }", "Close"],
   ["interface Follow { read(): void }", "Follow"],
   ["interface Allow { read(): void }", "Allow"],

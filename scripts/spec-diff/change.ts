@@ -19,6 +19,7 @@ export const KINDS = [
   "permission-changed",
   "permission-dropped",
   "session-check-changed",
+  "wait-changed",
   "authentication-changed",
   "event-added",
   "event-removed",

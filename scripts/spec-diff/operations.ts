@@ -37,6 +37,9 @@ class OperationComparison {
     compareCheck(changes, "session-check-changed", path, before.sessionParameter, after.sessionParameter);
     compareAuthentication(changes, path, !before.authenticated, !after.authenticated);
     compareRaised(changes, path, before.errors, after.errors);
+    const [oldEnds, newEnds] = [endsOfWait(before), endsOfWait(after)];
+    if (oldEnds !== undefined && oldEnds !== newEnds)
+      changes.breaks("wait-changed", path, oldEnds, newEnds, "clients wait until one of the states that they know");
     this.#parameters();
     this.#body();
     this.#responses();
@@ -131,4 +134,8 @@ function endpointKey({ method, path }: OperationModel): string {
 
 function endpointName({ method, path }: OperationModel): string {
   return `${method} ${path}`;
+}
+
+function endsOfWait({ longRunning: states }: OperationModel): string | undefined {
+  return states && `${states.property}: ${[states.final, states.needsPerson].map((list) => list.toSorted().join(", ")).join("; ")}`;
 }

@@ -155,7 +155,7 @@ interface AgentPrograms {
   readNewest(...AgentProgramPath): AgentProgramVersion | Problem;
 
   /**
-   * Starts to install a version of a program for all tenants. List the programs until its `installation` has ended. Agents that start
+   * Starts to install a version of a program for all tenants. Responds before the installation has ended. Agents that start
    * afterwards run this version, until a release of the gateway tests a newer one. Running agents keep theirs. Fails with `CONFLICT`
    * while the gateway installs another version, and if `usesOwnCommand` is true.
    */
@@ -168,6 +168,14 @@ interface AgentPrograms {
     @statusCode _: 202;
     @body body: ProgramInstallation;
   } | Problem;
+
+  /** Returns the last installation of a program. Fails with `NOT_FOUND` if no running gateway has begun one. */
+  @get
+  @route("/{programId}/installation")
+  @permission(Permission.credentialManage)
+  @raises(ErrorCode.NOT_FOUND)
+  @longRunning(#{ property: "state", running: #["running"], final: #["complete", "failed"] })
+  readInstallation(...AgentProgramPath): ProgramInstallation | Problem;
 }
 
 @route("/api/v1/model-lists")

@@ -62,6 +62,8 @@ model AgentSignIn {
   expiresAt: Instant;
 }
 
+const SignInStates = #{ property: "status", running: #["starting"], needsPerson: #["waiting"], final: #["complete", "failed", "cancelled"] };
+
 /** Request to sign an agent in. */
 model AgentSignInRequest {
   agentType: AgentType;
@@ -90,7 +92,7 @@ model AgentSignInCode {
 @tag("Agents")
 interface AgentSignIns {
   /**
-   * Starts a sign-in of an agent's program. Read the sign-in until it has a `url`, and then until it has ended. It fails after
+   * Starts a sign-in of an agent's program. Wait until it has a `url`, and then until it has ended. It fails after
    * `agentSignInTimeout`, and if the agent has no sign-in. A running sign-in of the same agent on the same gateway is cancelled.
    */
   @post
@@ -106,6 +108,7 @@ interface AgentSignIns {
   @route("/{signInId}")
   @forOperators
   @raises(ErrorCode.NOT_FOUND)
+  @longRunning(SignInStates)
   read(...AgentSignInPath): AgentSignIn | Problem;
 
   /** Passes a code to the agent. Fails with `CONFLICT` unless `needsCode` is true. */

@@ -75,6 +75,9 @@ model RecordedRun {
   /** Reason why the run does not start although it is the next one. Absent for other runs. */
   heldBy?: RunHold;
 
+  /** True if it is `running`, and its agent waits for an answer. Only present when a single run is read. */
+  needsPerson?: boolean;
+
   /** Run that this one repeats, with the same input. Absent for a first run. */
   retryOf?: AutomationRunId;
 
@@ -133,6 +136,12 @@ interface AutomationRuns {
   @route("/{runId}")
   @permission(Permission.automationRead)
   @raises(ErrorCode.NOT_FOUND)
+  @longRunning(#{
+    property: "status",
+    running: #["queued", "running"],
+    needsPerson: #["waiting"],
+    final: #["succeeded", "failed", "cancelled", "skipped", "missed"],
+  })
   read(@path runId: AutomationRunId): RecordedRun | Problem;
 
   /**

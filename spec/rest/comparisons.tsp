@@ -208,6 +208,9 @@ model Comparison {
 
   state: ComparisonState;
 
+  /** True while an attempt is `waiting`. */
+  needsPerson?: boolean;
+
   /** Number of the round that the results belong to. Feedback and retesting each begin a new one. */
   @minValue(1)
   round: safeint;
@@ -438,6 +441,7 @@ interface Comparisons {
   @route("/comparisons/{comparisonId}")
   @permission(Permission.sessionRead)
   @raises(ErrorCode.NOT_FOUND)
+  @longRunning(#{ property: "state", running: #["running", "testing"], final: #["ready", "stopped", "kept"] })
   read(@path comparisonId: ComparisonId): Versioned<Comparison> | NotModified | Problem;
 
   /** Returns a test run. It has the whole stored output. */

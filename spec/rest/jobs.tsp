@@ -152,6 +152,7 @@ interface Jobs {
   @route("/{jobId}")
   @permission(Permission.automationRead)
   @raises(ErrorCode.NOT_FOUND)
+  @longRunning(#{ property: "state", running: #["queued", "running", "failed"], final: #["done", "dead", "cancelled"] })
   read(@path jobId: JobId): Versioned<Job> | NotModified | Problem;
 
   /**

@@ -401,6 +401,12 @@ model Landing {
   /** True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none. */
   lacksFixCommand?: boolean;
 
+  /**
+   * True if it is not held, but cannot continue without a person. Its agent or reviewer waits for an answer, its pull request for a review,
+   * or an earlier task is held or not landing. `message` has the reason.
+   */
+  needsPerson?: boolean;
+
   /** Present in reads and lists while it is queued, or has its turn to be tested and merged. */
   queue?: LandingQueue;
 
@@ -556,6 +562,12 @@ interface Landings {
   @permission(Permission.sessionRead)
   @sessionScoped
   @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND)
+  @longRunning(#{
+    property: "state",
+    running: #["queued", "waiting", "working", "testing", "reviewing", "repairing", "checking", "merging"],
+    needsPerson: #["held"],
+    final: #["landed", "ready", "stopped"],
+  })
   read(@path sessionId: SessionId, @path landingId: LandingId): Versioned<Landing> | NotModified | Problem;
 
   /**

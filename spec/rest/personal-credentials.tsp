@@ -100,7 +100,7 @@ interface PersonalCredentials {
 @tag("Agents")
 interface PersonalSignIns {
   /**
-   * Starts a sign-in of the caller at the provider of an agent. Read it until it has a `url`, and then until it has ended. It fails after
+   * Starts a sign-in of the caller at the provider of an agent. Wait until it has a `url`, and then until it has ended. It fails after
    * `agentSignInTimeout`, and if the agent has no sign-in that the gateway can store. A running sign-in of the caller on the same gateway
    * is cancelled.
    */
@@ -120,6 +120,7 @@ interface PersonalSignIns {
   @route("/{signInId}")
   @permission(Permission.sessionCreate)
   @raises(ErrorCode.NOT_FOUND)
+  @longRunning(SignInStates)
   read(...AgentSignInPath): AgentSignIn | Problem;
 
   /** Passes a code to the agent of the caller's sign-in. Fails with `CONFLICT` unless `needsCode` is true. */

@@ -329,6 +329,7 @@ interface Repositories {
   @route("/{repositoryId}")
   @permission(Permission.sessionRead)
   @raises(ErrorCode.NOT_FOUND)
+  @longRunning(#{ property: "state", running: #["mirroring"], final: #["ready", "failed"] })
   read(@path repositoryId: RepositoryId): Versioned<Repository> | NotModified | Problem;
 
   /**

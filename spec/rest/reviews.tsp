@@ -157,6 +157,9 @@ model Review {
 
   state: ReviewState;
 
+  /** True if the state is `fixing`, and the author waits for an answer. */
+  needsPerson?: boolean;
+
   /** Agent that reviews. */
   agentType: AgentType;
 
@@ -401,6 +404,12 @@ interface Reviews {
   @permission(Permission.sessionRead)
   @sessionScoped
   @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND)
+  @longRunning(#{
+    property: "state",
+    running: #["reviewing", "testing", "fixing", "confirming"],
+    needsPerson: #["waiting"],
+    final: #["ready", "stopped", "failed"],
+  })
   read(@path sessionId: SessionId, @path reviewId: ReviewId): Versioned<Review> | NotModified | Problem;
 
   /**

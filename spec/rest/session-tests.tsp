@@ -51,6 +51,11 @@ interface SessionTests {
   @permission(Permission.sessionRead)
   @sessionScoped
   @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND)
+  @longRunning(#{
+    property: "status",
+    running: #["pending", "running"],
+    final: #["passed", "failed", "incompatible", "timed_out", "error", "cancelled"],
+  })
   read(@path sessionId: SessionId): SessionTestRun | Problem;
 }
 

@@ -156,6 +156,7 @@ interface Tenants {
   @route("/api/v1/tenants/{tenantId}")
   @forOperators
   @raises(ErrorCode.NOT_FOUND)
+  @longRunning(#{ property: "state", running: #["purging"], final: #["active", "suspended", "archived", "purged"] })
   read(@path tenantId: TenantId): Versioned<Tenant> | NotModified | Problem;
 
   /** Changes the name or the note of a tenant. Fails with `CONFLICT` once a purge has started. */

@@ -8,6 +8,8 @@ using Protocol;
 )
 namespace Diminuendo;
 
+const TransferStates = #{ property: "state", running: #["queued", "running"], final: #["done", "failed", "cancelled"] };
+
 /** State of an export or import. */
 enum TransferState {
   /** Waits for its turn, or for another attempt. */
@@ -329,6 +331,7 @@ interface Exports {
   @route("/{exportId}")
   @permission(Permission.sessionRead)
   @raises(ErrorCode.NOT_FOUND)
+  @longRunning(TransferStates)
   read(@path exportId: JobId): Versioned<Export> | NotModified | Problem;
 
   /** Lists the items that an export has left out, at most `transferProblems`. The list is empty until the export is done. */
@@ -395,6 +398,7 @@ interface Imports {
   @route("/{importId}")
   @permission(Permission.sessionRead)
   @raises(ErrorCode.NOT_FOUND)
+  @longRunning(TransferStates)
   read(@path importId: JobId): Versioned<Import> | NotModified | Problem;
 
   /** Lists the bad entries and the warnings of an import, at most `transferProblems`. The list is empty until the import is done. */

@@ -1,14 +1,16 @@
 """The examples of the README, and the one that opens the reference."""
 
 import asyncio
+import json
 import re
+import subprocess
 import sys
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
-from .testing.processes import ConcordanceProcess, GatewayProcess
+from .testing.processes import ROOT, ConcordanceProcess, GatewayProcess, node
 
 README = Path(__file__).resolve().parents[1] / "README.md"
 REFERENCE = README.parents[2] / "generated/reference/index.md"
@@ -25,6 +27,7 @@ PRINTED = [
     r"\S+ user:\S+ session\.created sessions/[0-9a-f-]{36}\n",
     r"True True\n409 VERSION_CONFLICT\nRenamed\nHello\n\['Renamed'\]\n",
     r"Hello\nb'A long text'\n\['From a script'\]\n",
+    r"landed [0-9a-f]{40}\n",
     (
         r"0 preferences\n\{'value': 'light', 'version': 2\} None\nVERSION_CONFLICT now at 2\n"
         r"set theme dark\nset theme light\ndelete theme None\n"
@@ -36,15 +39,32 @@ PRINTED = [
 
 
 @pytest.fixture(scope="module")
-def examples_gateway() -> Iterator[GatewayProcess]:
-    """A gateway on which only the examples run, as on that of a reader."""
-    with GatewayProcess() as process:
+def examples_gateway(tmp_path_factory: pytest.TempPathFactory) -> Iterator[GatewayProcess]:
+    """A gateway on which only the examples run, as on that of a reader. Its agent `author` writes a file, and finds no fault in it."""
+    script = """if test -e work.txt; then echo '{"findings":[]}'; else echo Work > work.txt; fi"""
+    program = str(ROOT / "server/agents/sandbox/testing/shell-agent.js")
+    agents = tmp_path_factory.mktemp("agents") / "agents.json"
+    agents.write_text(json.dumps({"author": {"runtime": "acp", "command": node(), "args": [program], "env": {"SCRIPT": script}}}))
+
+    class WithAuthor(GatewayProcess):
+        def environment(self) -> dict[str, str]:
+            return {**super().environment(), "AGENTS_FILE": str(agents)}
+
+    with WithAuthor() as process:
         yield process
 
 
-async def printed_by(program: Path) -> str:
+def task_in(folder: Path) -> list[str]:
+    """Creates a repository, and returns the arguments of the example that lands a task."""
+    folder.mkdir()
+    commit = "git -c user.name=t -c user.email=t@example.com -c commit.gpgsign=false commit -qm Begin"
+    subprocess.run(["sh", "-ec", f"echo true > test.sh; git init -qb main; git add .; {commit}"], cwd=folder, check=True)
+    return ["author", str(folder), "Write a file"]
+
+
+async def printed_by(program: Path, *arguments: str) -> str:
     process = await asyncio.create_subprocess_exec(
-        sys.executable, "-W", "error", str(program), stdout=asyncio.subprocess.PIPE, stderr=asyncio.subprocess.PIPE
+        sys.executable, "-W", "error", str(program), *arguments, stdout=asyncio.subprocess.PIPE, stderr=asyncio.subprocess.PIPE
     )
     output, errors = await asyncio.wait_for(process.communicate(), 60)
     assert (process.returncode, errors.decode()) == (0, "")
@@ -69,7 +89,8 @@ async def test_the_examples_run_as_they_are_and_print_what_they_say(
     number: int, tmp_path: Path, examples_gateway: GatewayProcess, concordance: ConcordanceProcess
 ) -> None:
     program = written(tmp_path, examples_gateway.url, concordance.address)[number]
-    assert re.fullmatch(PRINTED[number], await printed_by(program))
+    arguments = task_in(tmp_path / "repository") if "sys.argv" in EXAMPLES[number] else []
+    assert re.fullmatch(PRINTED[number], await printed_by(program, *arguments))
 
 
 async def test_the_examples_are_well_typed(tmp_path: Path) -> None:

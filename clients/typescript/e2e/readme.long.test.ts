@@ -6,7 +6,9 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { InstalledPackage } from "../../../scripts/build/testing/installed-package.ts";
+import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
+import { AUTHOR, expectTasksToLand } from "../../testing/landed-task.ts";
 
 const run = promisify(execFile);
 const PACKAGE = fileURLToPath(new URL("../", import.meta.url));
@@ -44,10 +46,17 @@ async function project(gatewayUrl: string): Promise<{ folder: string; programs: 
 }
 
 test("the examples of the READMEs are well typed, run as they are, and print what they say", async () => {
-  const gateway = await GatewayProcess.start();
+  const AGENTS_FILE = join(await temporaryFolder(), "agents.json");
+  await writeFile(AGENTS_FILE, JSON.stringify({ author: AUTHOR }));
+  const gateway = await GatewayProcess.start({ AGENTS_FILE });
   const { folder, programs } = await project(gateway.url);
+  const outputOf = async (...args: string[]) => (await run(process.execPath, args, { cwd: folder, timeout: 120_000 })).stdout;
   const outputs: string[] = [];
-  for (const program of programs) outputs.push((await run(process.execPath, [program], { cwd: folder, timeout: 120_000 })).stdout);
+  for (const program of programs) {
+    const lands = (await readFile(join(folder, program), "utf8")).includes("landings.wait");
+    if (lands) await expectTasksToLand(gateway, [(args) => outputOf(program, ...args)]);
+    else outputs.push(await outputOf(program));
+  }
   expect(outputs).toEqual([
     "Hello there\n",
     "Hello there\nturn_complete\n",
@@ -87,9 +96,11 @@ test("the examples of the READMEs are well typed, run as they are, and print wha
     "--skipLibCheck",
     "false",
   ];
-  await run(TSC, [...options, "--allowImportingTsExtensions", "--exactOptionalPropertyTypes", ...programs], { cwd: folder }).catch(
-    ({ stdout }: { stdout: string }) => expect.fail(stdout),
-  );
+  // The types of Node.js would hide it if the package needed them.
+  await writeFile(join(folder, "node.d.ts"), 'declare module "node:process" { export const argv: string[]; }');
+  await run(TSC, [...options, "--allowImportingTsExtensions", "--exactOptionalPropertyTypes", "node.d.ts", ...programs], {
+    cwd: folder,
+  }).catch(({ stdout }: { stdout: string }) => expect.fail(stdout));
 });
 
 test("a CommonJS project finds the types of every entry, and can require the package", async () => {

@@ -23,7 +23,7 @@ export type * from "./generated/types.ts";
 export { PROTOCOL_VERSION, SUBPROTOCOL_PREFIX, SUPPORTED_VERSIONS } from "./generated/versions.ts";
 export type { ActivityItem, StreamItem } from "./rest/event-stream.ts";
 export type { AuditItem, FollowAuditInput, FollowJournalInput, JournalItem } from "./rest/journal-stream.ts";
-export type { Answer as RestAnswer, RequestOptions, RestFiles, RestPages } from "./rest/rest-caller.ts";
+export type { Answer as RestAnswer, RequestOptions, RestFiles, RestPages, WaitOptions } from "./rest/rest-caller.ts";
 export { RestClient } from "./rest/rest-client.ts";
 export { RestError } from "./rest/rest-errors.ts";
 export type { RestOptions, Retry } from "./rest/rest-transport.ts";

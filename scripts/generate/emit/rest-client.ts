@@ -17,6 +17,7 @@ import {
   resourcesOf,
 } from "./operations.ts";
 import { sourceFile } from "./source-file.ts";
+import { waitOf } from "./waits.ts";
 
 /** Body of a successful response. */
 type Body = { readonly kind: "json"; readonly type: string } | { readonly kind: "bytes" } | { readonly kind: "none" };
@@ -28,7 +29,7 @@ export function emitRestClient(protocol: ProtocolModel): string {
   const items = operations.filter(isPage).map((operation) => itemSchema(protocol, operation));
   return sourceFile(
     "spec/rest/*.tsp",
-    'import type { Answer, RequestOptions, RestCaller, RestFiles, RestPages } from "../rest/rest-caller.ts";',
+    'import type { Answer, RequestOptions, RestCaller, RestFiles, RestPages, WaitOptions } from "../rest/rest-caller.ts";',
     importTypes([...referencedTypes(operations), ...referencesOf(items)], "./types.ts"),
     ...operations.map((operation) => inputType(protocol, operation)),
     ...resources.map((resource) => resourceClass(protocol, resource)),
@@ -111,7 +112,14 @@ function method(protocol: ProtocolModel, operation: OperationModel): string {
     return `${head}: RestPages<${types}> {\n    return this.#rest.pages<${types}>(${route}, ${given}, options);\n  }\n`;
   }
   const type = body.kind === "json" ? body.type : body.kind === "bytes" ? "Response" : "null";
-  return `${head}: Promise<Answer<${type}>> {\n    return this.#rest.request<${type}>(${route}, ${given}, options);\n  }\n`;
+  const request = `${head}: Promise<Answer<${type}>> {\n    return this.#rest.request<${type}>(${route}, ${given}, options);\n  }\n`;
+  const wait = waitOf(protocol, operation);
+  if (wait === undefined) return request;
+  const { name, doc, ...ends } = wait;
+  return `${request}
+${docComment(doc, "  ")}  ${name}(${input}, options?: WaitOptions<${type}>): Promise<Answer<${type}>> {
+    return this.#rest.wait<${type}>(${route}, ${given}, ${literal(ends)}, options);
+  }\n`;
 }
 
 function methodDoc(operation: OperationModel): string {

@@ -3,6 +3,7 @@ import type { JsonSchema, OperationModel, ParameterModel, ProtocolModel, Respons
 import { permissionsSentence } from "../emit/needed-permissions.ts";
 import { EVENT_STREAM } from "../emit/operations.ts";
 import { wordsOf } from "../emit/typed/types.ts";
+import { endsText } from "../emit/waits.ts";
 import { exampleRequestOf } from "../example-requests.ts";
 import { type Examples, typeName } from "../examples.ts";
 import type { OpenApi, OpenApiOperation } from "../openapi.ts";
@@ -81,6 +82,7 @@ function operationSection(source: RestSource, operation: OperationModel, describ
     requestSamples(source, operation, described),
     heading(3, "Response"),
     ...responses.map((response) => page(responseText(response), fieldsOf(response.content["application/json"] ?? null))),
+    operation.longRunning ? `The SDKs can wait for this work. ${endsText(protocol, operation)}` : "",
     // The example of a type shows a success.
     ...responses
       .filter(({ status }) => status < 400)

@@ -41,6 +41,12 @@ export const ENDPOINT_CASES: Case[] = [
     edit: set(endpoint, { sessionParameter: null }),
     told: [["session-check-changed", POST, false]],
   },
+  {
+    name: "an endpoint for long-running work",
+    edit: set(endpoint, { longRunning: { property: "state", running: ["open"], needsPerson: [], final: ["closed"] } }),
+    told: [],
+    undo: [["wait-changed", POST, true]],
+  },
   { name: "an endpoint does not end with a code", edit: set(endpoint, { errors: [] }), told: [["error-not-raised", POST, false]] },
   {
     name: "a parameter gone",

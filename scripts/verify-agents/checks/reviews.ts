@@ -1,13 +1,8 @@
 import assert from "node:assert/strict";
-import { setTimeout as sleep } from "node:timers/promises";
-import type { Review } from "../../../clients/typescript/src/index.ts";
-import { isReviewRunning } from "../../../clients/typescript/src/view/review-text.ts";
 import type { Step } from "../model/scripted-model.ts";
 import { AGENTS } from "../rig/agents.ts";
 import { type Rig, SECOND_AGENT } from "../rig/rig.ts";
 import type { Checks } from "./check.ts";
-
-const POLL_MS = 100;
 
 /** A project with the function `slug`. */
 interface Project {
@@ -77,12 +72,7 @@ async function checkReview(rig: Rig, { testCommand, path, versions, testPath, te
   const text = model.script([run(...edits, write(path, versions.edited)), { say: JSON.stringify({ findings }) }]);
   const before = model.requests.length;
   const key = { sessionId, reviewId: (await rest.reviews.create({ sessionId, body: { ...reviewer, text } })).body.id };
-  const ended = async (): Promise<Review> => {
-    for (; ; await sleep(POLL_MS)) {
-      const { body } = await rest.reviews.read(key);
-      if (!isReviewRunning(body)) return body;
-    }
-  };
+  const ended = async () => (await rest.reviews.wait(key, { untilFinal: true })).body;
   const review = await ended();
   assert.deepEqual(
     Object.fromEntries(review.findings.map(({ claim, proof }) => [claim, proof])),

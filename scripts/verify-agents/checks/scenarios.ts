@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
-import { setTimeout as sleep } from "node:timers/promises";
 import { AGENTS } from "../rig/agents.ts";
 import { SECOND_AGENT } from "../rig/rig.ts";
 import { completionOf, wasSent } from "../rig/scripted-session.ts";
@@ -10,7 +9,6 @@ import { beginHeldCommand, HELD, HELD_OUTPUT, REACTION_MS, releaseCommand } from
 import { describeSettings, modelOption } from "./settings.ts";
 import { SPREADSHEET } from "./turns.ts";
 
-const POLL_MS = 200;
 const TEST_COMMAND = 'for file in tests/*.sh; do sh -x "$file" || exit 1; done';
 
 /** The scenario that CI runs for each agent. */
@@ -71,11 +69,8 @@ export const COMPARISON_SCENARIO: Checks = {
     const attempt = (agentType: string, modeId?: string) => ({ agentType, ...(modeId !== undefined && { settings: { modeId } }) });
     const attempts = [attempt(agent, askingMode), attempt(SECOND_AGENT, AGENTS.claude(model.url).askingMode)];
     const text = `Replace spaces in slugs with hyphens. ${marker}`;
-    let { body } = await rest.comparisons.create({ sessionId, body: { text, attempts, permissions: "allow" } });
-    while (body.state === "running" || body.state === "testing") {
-      await sleep(POLL_MS);
-      ({ body } = await rest.comparisons.read({ comparisonId: body.id }));
-    }
+    const started = await rest.comparisons.create({ sessionId, body: { text, attempts, permissions: "allow" } });
+    const { body } = await rest.comparisons.wait({ comparisonId: started.body.id }, { untilFinal: true });
 
     assert.partialDeepStrictEqual(body.attempts, [
       {

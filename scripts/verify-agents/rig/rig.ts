@@ -2,7 +2,6 @@ import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, mkdtemp, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { setTimeout } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { folderIdOf } from "../../../clients/cli/acp/folder-id.ts";
 import { type AgentSettings, DiminuendoClient, RestClient, type SettingValues } from "../../../clients/typescript/src/index.ts";
@@ -19,7 +18,6 @@ const WIRETAP = fileURLToPath(new URL("wiretap.ts", import.meta.url));
 const KEYS = { ANTHROPIC_API_KEY: API_KEY, OPENAI_API_KEY: API_KEY, GEMINI_API_KEY: API_KEY };
 /** Time limit of a call. Some wait for an agent to start, or for the gateway to restart, on a busy machine. */
 const CALL_LIMIT_MS = 150_000;
-const POLL_MS = 100;
 
 /** Entry of the same agent that is shut down after `IDLE_MS` without a turn. */
 export const SHORT_IDLE_AGENT = "impatient";
@@ -192,8 +190,8 @@ export class Rig {
   async import(log: string): Promise<ScriptedSession> {
     const { rest } = this;
     const { id: fileId } = await rest.uploadFile(new File([log], "log.jsonl"), { purpose: "import" });
-    let { body } = await rest.imports.create({ body: { fileId, agentType: this.#agent } });
-    while (body.endedAt === undefined) ({ body } = await setTimeout(POLL_MS).then(() => rest.imports.read({ importId: body.id })));
+    const started = await rest.imports.create({ body: { fileId, agentType: this.#agent } });
+    const { body } = await rest.imports.wait({ importId: started.body.id });
     return this.#join(body.report?.sessionIds[0] ?? "");
   }
 

@@ -15,6 +15,9 @@ import { withdrawQuestions } from "./run-notices.ts";
 import { asAdded, endRun, OPEN_RUNS, RUN_JOB, type RunStore, runsAhead } from "./run-store.ts";
 import type { StepStore } from "./steps/step-store.ts";
 
+// @reads sessions: only their status shows that the agent of a run waits for an answer.
+const ASKING_SESSIONS = "SELECT id FROM sessions WHERE id IN (SELECT value FROM json_each(?)) AND status = 'waiting'";
+
 export interface AutomationRunsOperationsOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly automations: Pick<AutomationStore, "read">;
   readonly runs: Pick<RunStore, "read" | "open">;
@@ -33,8 +36,10 @@ export class AutomationRunsOperations implements rest.AutomationRunsOperations<C
     const { storage, runs, steps } = this.#options;
     const { tenantId } = call.membership;
     const run = await findRun(runs, tenantId, runId);
-    const view = toRun(run, await steps.list(tenantId, run.id));
-    return { status: 200, body: (await runsSeenBy(storage, call.membership, [run]))(view) } as const;
+    const view = (await runsSeenBy(storage, call.membership, [run]))(toRun(run, await steps.list(tenantId, run.id)));
+    const working = [view, ...(view.steps ?? [])].flatMap(({ status, sessionId }) => (status === "running" && sessionId) || []);
+    const asking = await storage.query({ kind: "registry", tenantId }, ASKING_SESSIONS, [JSON.stringify(working)]);
+    return { status: 200, body: asking.length > 0 ? { ...view, needsPerson: true } : view } as const;
   }
 
   async cancel({ runId }: rest.AutomationRunsCancelInput, call: Call) {

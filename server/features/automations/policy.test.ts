@@ -68,8 +68,11 @@ test("with ask, the creator is notified and answers", async () => {
   await expect.poll(inbox).toHaveLength(1);
   const { sessionId = "" } = await acme.until("running", runId);
   const [{ requestId } = { requestId: "" }] = (await acme.watcher.join(sessionId)).pendingRequests;
+  const needsPerson = async () => (await acme.until("running", runId)).needsPerson;
+  await expect.poll(needsPerson).toBe(true);
   await acme.call("POST", `/api/v1/sessions/${sessionId}/answers`, { requestId, optionId: "allow_always" });
   expect(await asked).toBe("allow_always");
+  await expect.poll(needsPerson).toBeUndefined();
   turn.succeed();
 });
 

@@ -28,7 +28,7 @@ export class AgentProgramsOperations implements rest.AgentProgramsOperations<Cal
   }
 
   async list({ limit, cursor }: rest.AgentProgramsListInput) {
-    const programs = (await this.#listOfWorker()) ?? (await this.#options.programs.list());
+    const programs = await this.#programs();
     // Installed programs come first. The cursor names those of the first page's time, so that an installation moves none.
     const installedNow = programs.flatMap(({ id, installed }) => (installed ? [id] : [])).join("~");
     const [position, first = installedNow] = cursor?.split(CURSOR_SEPARATOR) ?? [];
@@ -49,6 +49,15 @@ export class AgentProgramsOperations implements rest.AgentProgramsOperations<Cal
     const draft = { type: "agent_program.version_requested", subject: `agent-programs/${programId}`, data: { version } } as const;
     await platform.transact([platformEvent(actor, draft, now())]);
     return { status: 202, body: installation } as const;
+  }
+
+  async readInstallation({ programId }: rest.AgentProgramsReadInstallationInput) {
+    const program = (await this.#programs()).find(({ id }) => id === programId);
+    return { status: 200, body: found(program?.installation, "installation") } as const;
+  }
+
+  async #programs(): Promise<AgentProgram[]> {
+    return (await this.#listOfWorker()) ?? (await this.#options.programs.list());
   }
 }
 

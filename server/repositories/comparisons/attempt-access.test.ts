@@ -26,7 +26,7 @@ async function seen(client: Client, ids: readonly string[]): Promise<boolean[]> 
   return reads;
 }
 
-const isWaiting = ({ attempts }: Comparison) => attempts[0]?.state === "waiting";
+const isWaiting = ({ attempts, needsPerson }: Comparison) => attempts[0]?.state === "waiting" && needsPerson === true;
 
 test("attempts and their attempts follow their session, also for the member who has created them", async () => {
   const { gateway, ada, ben, origin } = await start();

@@ -31,6 +31,7 @@ export function presentComparison(comparison: StoredComparison, tails: ReadonlyM
     ...{ id, sessionId, name, text, state, round: progress.round, createdBy },
     ...omitUndefined({ repositoryId, keptSessionId: progress.keptSessionId ?? undefined }),
     ...command,
+    ...(state === "running" && progress.attempts.some((attempt) => attempt.state === "waiting") && { needsPerson: true }),
     ...(hint !== "" && { hint }),
     createdAt: isoTime(comparison.createdAt),
     updatedAt: isoTime(comparison.updatedAt),

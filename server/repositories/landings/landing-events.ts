@@ -88,7 +88,7 @@ export type LandingEvent = Facts &
     | { readonly type: "review_passed" }
     | { readonly type: "tests_passed" }
     | { readonly type: "needs_repair"; readonly repair: Repair }
-    | { readonly type: "repair_paused"; readonly message: string | undefined }
+    | { readonly type: "repair_paused"; readonly message: string | undefined; readonly resumes?: boolean }
     | { readonly type: "spent"; readonly usage: TurnUsage | undefined; readonly answer?: string }
     | { readonly type: "counted"; readonly cost: number }
     | { readonly type: "repaired"; readonly work: Work; readonly tree: string }

@@ -202,6 +202,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
     case "repair_paused":
       if (event.message !== undefined) landing.waiting = undefined;
       landing.isPaused = event.message !== undefined;
+      landing.resumes = event.resumes || undefined;
       landing.message = landing.phase === "work" ? event.message : safeMessage(event.message ?? landing.repair?.summary ?? "");
       landing.waitsFor = undefined;
       break;

@@ -45,6 +45,7 @@ export function enter(landing: StoredLanding, wanted: Phase, text?: string): voi
     entry: undefined,
     isBatched: undefined,
     isPaused: undefined,
+    resumes: undefined,
     testsEndAt: undefined,
   });
   if (phase === "held" || phase === "wait") landing.hasTurn = undefined;

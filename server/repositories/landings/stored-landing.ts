@@ -207,6 +207,8 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   needsTurn?: boolean;
   /** Whether it waits for a person or a usage limit. Others may then pass it. */
   isPaused?: boolean | undefined;
+  /** Whether that pause ends by itself. */
+  resumes?: true | undefined;
   /** Whether another landing has merged the same files since its last repair began. */
   isOvertaken?: true | undefined;
   /** Time at which it went behind the other landings, because its tests failed. That happens once for each approval. */
@@ -346,6 +348,7 @@ export function presentLanding(landing: StoredLanding, queue?: LandingQueue): La
     ...omitUndefined({ reviewer: landing.options.reviewer, commit, pullRequestUrl, usage, discardId: landing.discardId, queue }),
     ...(phase === "wait" && landing.delay && { retryAt: isoTime(landing.delay.until) }),
     ...omitUndefined({ task, job, after, changesTests, waitsFor, newTests: landing.newTests }),
+    ...(landing.isPaused && !landing.resumes && { needsPerson: true }),
     ...(landing.isTaskDue && { isTaskDue: true }),
     ...(approval.isInAdvance && { isApprovedInAdvance: true }),
     ...(skipReview && { isUnread: true }),

@@ -163,7 +163,8 @@ export class Reviews {
       const review = structuredClone(stored);
       forgetRewound(review, rewound);
       const { checkpoint, seq } = review.fix === undefined || isRewound(review.fix.seq, rewound) ? review.work : review.fix;
-      return presentReview(review, isRewound(seq, rewound) || outdated.has(checkpoint));
+      const view = presentReview(review, isRewound(seq, rewound) || outdated.has(checkpoint));
+      return view.state === "fixing" && session.state.requests.size > 0 ? { ...view, needsPerson: true } : view;
     };
   }
 

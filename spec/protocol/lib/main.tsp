@@ -4,3 +4,4 @@ import "./access.tsp";
 import "./tables.tsp";
 import "./rpc.tsp";
 import "./requirements.tsp";
+import "./work.tsp";

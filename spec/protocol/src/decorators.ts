@@ -13,6 +13,7 @@ import type {
   Union,
 } from "@typespec/compiler";
 import { stateKeys } from "./lib.ts";
+import type { WorkStates } from "./model.ts";
 
 /** Arguments of `@protocol`. */
 export interface ProtocolOptions {
@@ -86,6 +87,7 @@ export const expensives = stateOf<true>(stateKeys.expensive);
 export const countedAsReads = stateOf<true>(stateKeys.countsAsRead);
 export const customRoutes = stateOf<true>(stateKeys.customRoutes);
 export const tools = stateOf<{ name: string; description?: string }>(stateKeys.tool);
+export const workStates = stateOf<WorkStates>(stateKeys.longRunning);
 export const accessTables = stateOf<true>(stateKeys.accessTable);
 export const neededPermissions = stateOf<EnumMember[]>(stateKeys.needs);
 export const errorCodeEnums = stateOf<true>(stateKeys.errorCodes);
@@ -165,6 +167,8 @@ export const $decorators = {
     customRoutes: (context: Context, target: Interface) => customRoutes.set(context.program, target, true),
     tool: (context: Context, target: Operation, name: string, description?: string) =>
       tools.set(context.program, target, { name, ...(description === undefined ? {} : { description }) }),
+    longRunning: (context: Context, target: Operation, { property, running, needsPerson = [], final }: WorkStates) =>
+      workStates.set(context.program, target, { property, running, needsPerson, final }),
     accessTable: (context: Context, target: Enum) => accessTables.set(context.program, target, true),
     needs: (context: Context, target: EnumMember, ...needed: EnumMember[]) => neededPermissions.set(context.program, target, needed),
     errorCodes: (context: Context, target: Enum) => errorCodeEnums.set(context.program, target, true),

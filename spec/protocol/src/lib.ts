@@ -238,6 +238,7 @@ export const $lib = createTypeSpecLibrary({
     expensive: { description: "operations with a rate limit of their own" },
     countsAsRead: { description: "operations with the rate limit of reads" },
     customRoutes: { description: "interfaces whose operations the server routes by itself" },
+    longRunning: { description: "operations that read long-running work" },
     tool: { description: "operations that are tools of MCP" },
     accessTable: { description: "enums that say what their members need" },
     needs: { description: "permissions that a member of an access table needs" },

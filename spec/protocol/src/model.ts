@@ -212,6 +212,8 @@ export interface OperationModel {
   countsAsRead?: true;
   /** Present if agents can call it as a tool of the Model Context Protocol. */
   tool?: { name: string; description?: string };
+  /** Present if it reads long-running work. */
+  longRunning?: WorkStates;
   /** Access level that the caller's key requires; null if the protocol uses permissions. */
   access: string | null;
   sessionParameter: string | null;
@@ -236,6 +238,15 @@ export interface OperationModel {
   errors: string[];
   /** Schema of all error responses. */
   error: JsonSchema | null;
+}
+
+/** The states of long-running work. */
+export interface WorkStates {
+  /** Property of the response that has the state. */
+  property: string;
+  running: string[];
+  needsPerson: string[];
+  final: string[];
 }
 
 /** A requirement for servers. */

@@ -46,6 +46,7 @@ function operationModel(program: Program, namespace: Namespace | null, schemas: 
   const error = errorSchema(schemas, http);
   const [permission = null, ...further] = (decorated.requiredPermissions.get(program, operation) ?? []).map(wireName);
   const tool = decorated.tools.get(program, operation);
+  const longRunning = decorated.workStates.get(program, operation);
   return {
     resource: operation.interface?.name ?? "",
     name: operation.name,
@@ -61,6 +62,7 @@ function operationModel(program: Program, namespace: Namespace | null, schemas: 
     ...(decorated.expensives.get(program, operation) ? { expensive: true } : {}),
     ...(decorated.countedAsReads.get(program, operation) ? { countsAsRead: true } : {}),
     ...(tool === undefined ? {} : { tool }),
+    ...(longRunning && { longRunning }),
     access: decorated.accessLevels.get(program, operation) ?? null,
     sessionParameter: decorated.sessionProperties.get(program, operation) ?? null,
     authenticated: !(http.authentication?.options.every((option) => option.schemes.every((scheme) => scheme.type === "noAuth")) ?? false),

@@ -46,6 +46,7 @@ test("the readme's example uses every decorator of messages and tables", () => {
         "countsAsRead",
         "customRoutes",
         "tool",
+        "longRunning",
         "typeProperty",
       ].includes(name),
   );

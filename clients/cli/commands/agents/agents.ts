@@ -1,5 +1,4 @@
 import { createInterface } from "node:readline";
-import { setTimeout as delay } from "node:timers/promises";
 import type { AgentCheck, AgentProgram, AgentSignIn, NewAgent, ProgramInstallation, RestClient, SignedInAgent } from "#sdk";
 import { accountText } from "../../../shared/account-text.ts";
 import { programStatus } from "../../../shared/program-status.ts";
@@ -19,9 +18,6 @@ const MESSAGE_LENGTH = 500;
 const PERSONAL = {
   personal: { about: "for the sessions that you create (default: as an operator)" },
 } as const;
-
-const SIGN_IN_POLL_MS = 500;
-const INSTALL_POLL_MS = 1_000;
 
 function resultText({ ready, message, account }: AgentCheck): string {
   const detail = message ?? (account === undefined ? undefined : accountText(account));
@@ -206,16 +202,19 @@ async function findProgram(rest: RestClient, programId: string): Promise<AgentPr
 
 /** Shows the progress of an installation until it has ended. */
 async function followInstallation(rest: RestClient, programId: string, started: ProgramInstallation): Promise<ProgramInstallation> {
-  let [installation, shown] = [started, ""];
-  while (installation.state === "running") {
-    if (installation.message !== shown) process.stderr.write(`${oneLine(installation.message, MESSAGE_LENGTH)}\n`);
-    shown = installation.message;
-    await delay(INSTALL_POLL_MS);
-    const next = (await findProgram(rest, programId)).installation;
-    if (next?.version !== started.version) throw new CommandError("The installation was interrupted or replaced. Run the command again.");
-    installation = next;
-  }
-  return installation;
+  let shown = "";
+  const onUpdate = ({ message }: ProgramInstallation) => {
+    if (message !== shown) process.stderr.write(`${oneLine(message, MESSAGE_LENGTH)}\n`);
+    shown = message;
+  };
+  if (started.state === "running") onUpdate(started);
+  // A gateway forgets its installations when it restarts.
+  const ended = await rest.agentPrograms
+    .waitForInstallation({ programId }, { onUpdate })
+    .catch((error) => (error.code === "NOT_FOUND" ? undefined : Promise.reject(error)));
+  if (ended?.body.version !== started.version)
+    throw new CommandError("The installation was interrupted or replaced. Run the command again.");
+  return ended.body;
 }
 
 /** Formats what a person has to do; empty if there is nothing. Pure. */
@@ -238,20 +237,18 @@ async function followSignIn(agentSignIns: RestClient["agentSignIns" | "personalS
   const input = createInterface({ input: process.stdin, terminal: false }).on("line", (line) => {
     if (line.trim() !== "") codes.push(line.trim());
   });
+  let shown = started;
+  const onUpdate = async (signIn: AgentSignIn) => {
+    if (signIn.url !== shown.url) process.stderr.write(signInInstructions(signIn));
+    else process.stderr.write(harmless(newLines(shown.message, signIn.message)));
+    if (signIn.needsCode && !shown.needsCode) process.stderr.write("Paste the code that the page shows, and press Enter.\n");
+    shown = signIn;
+    const code = signIn.needsCode ? codes.shift() : undefined;
+    if (isInterrupted) await agentSignIns.cancel({ signInId });
+    else if (code !== undefined) shown = (await agentSignIns.sendCode({ signInId, body: { code } })).body;
+  };
   try {
-    let [signIn, shown] = [started, started];
-    while (signIn.status === "starting" || signIn.status === "waiting") {
-      if (signIn.url !== shown.url) process.stderr.write(signInInstructions(signIn));
-      else process.stderr.write(harmless(newLines(shown.message, signIn.message)));
-      if (signIn.needsCode && !shown.needsCode) process.stderr.write("Paste the code that the page shows, and press Enter.\n");
-      shown = signIn;
-      await delay(SIGN_IN_POLL_MS);
-      const code = signIn.needsCode ? codes.shift() : undefined;
-      if (isInterrupted) signIn = (await agentSignIns.cancel({ signInId })).body;
-      else if (code === undefined) signIn = (await agentSignIns.read({ signInId })).body;
-      else signIn = (await agentSignIns.sendCode({ signInId, body: { code } })).body;
-    }
-    return signIn;
+    return (await agentSignIns.wait({ signInId }, { untilFinal: true, onUpdate })).body;
   } catch (error) {
     await agentSignIns.cancel({ signInId }).catch(() => undefined);
     throw error;

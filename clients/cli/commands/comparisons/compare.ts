@@ -71,7 +71,7 @@ export const COMMANDS = [
     options: { wait: { about: "show the progress until the results are complete" } },
     async run({ args: [given], options, rest, gateway }) {
       const comparison = await findComparison(rest, given);
-      return options.wait ? followComparison({ rest, gateway }, comparison) : comparisonResult(comparison);
+      return options.wait ? followComparison(rest, comparison) : comparisonResult(comparison);
     },
   }),
   command({

@@ -18,10 +18,8 @@ export function comparisonResult(comparison: Comparison): Result {
 }
 
 /** Shows the progress of a comparison on standard error until it has ended, and returns its result. */
-export async function followComparison(clients: Pick<Clients, "rest" | "gateway">, first: Comparison): Promise<Result> {
-  const comparison = await follow(clients.gateway, first, {
-    read: () => clients.rest.comparisons.read({ comparisonId: first.id }),
-    isRunning: ({ state }) => state === "running" || state === "testing",
+export async function followComparison(rest: Clients["rest"], first: Comparison): Promise<Result> {
+  const comparison = await follow<Comparison>((options) => rest.comparisons.wait({ comparisonId: first.id }, options), {
     progressOf: formatProgress,
     notesOf,
   });

@@ -1,4 +1,5 @@
-import type { Landing, SessionActivity } from "#sdk";
+import type { Landing, SessionActivity, WaitOptions } from "#sdk";
+import { waitForWork } from "#sdk/rest/wait-for-work";
 import { isBehindHold, isOpenLanding, landingSummary, remainingTests } from "../../../shared/landing.ts";
 import { pauseText } from "../../../shared/pause-text.ts";
 import { EXIT, type ExitCode } from "../../exit-codes.ts";
@@ -63,16 +64,22 @@ export async function followLandings(
       ({ body }) => body,
       (error) => (error.code === "SESSION_NOT_FOUND" ? fail({ rest, gateway }, failures, sessionId, error) : Promise.reject(error)),
     );
-  await follow(gateway, landings, {
-    async read() {
-      // One request for all of them stays within the rate limit.
-      open = await Array.fromAsync(rest.landings.list({ open: true, limit: 100 }));
-      const next = landings.map((each) => (isOpenLanding(each) ? (open.find(({ id }) => id === each.id) ?? readEnded(each)) : each));
-      landings = (await Promise.all(next)).flat();
-      atWork = landings.some(({ state }) => ["working", "repairing", "reviewing"].includes(state)) ? await sessionsAtWork(rest) : [];
-      return { body: landings };
-    },
-    isRunning: (all) => waits && all.some((each) => isOpenLanding(each) && each.state !== "held" && !isBehindHold(each, open)),
+  const read = async () => {
+    // One request for all of them stays within the rate limit.
+    open = await Array.fromAsync(rest.landings.list({ open: true, limit: 100 }));
+    const next = landings.map((each) => (isOpenLanding(each) ? (open.find(({ id }) => id === each.id) ?? readEnded(each)) : each));
+    landings = (await Promise.all(next)).flat();
+    atWork = landings.some(({ state }) => ["working", "repairing", "reviewing"].includes(state)) ? await sessionsAtWork(rest) : [];
+    return { body: landings };
+  };
+  const isOver = (all: readonly Landing[]) =>
+    !waits || all.every((each) => !isOpenLanding(each) || each.state === "held" || isBehindHold(each, open));
+  const wait = async (options: WaitOptions<readonly Landing[]>) => {
+    if (isOver(first)) return { body: first };
+    options.onUpdate?.(first);
+    return waitForWork(read, isOver, options);
+  };
+  await follow(wait, {
     progressOf(all) {
       const summary = harmless(`${landingSummary(all)} ${remainingTests(all, Date.now())}`);
       return hasTable ? liveTable(all, summary, process.stderr) : summary;

@@ -1,4 +1,4 @@
-import { setTimeout as delay } from "node:timers/promises";
+import { waitForWork } from "#sdk/rest/wait-for-work";
 import { sizeText } from "#sdk/view/size-text";
 import { columns } from "../../../../packages/text-files/columns.ts";
 import { diskText, freedLines, kindRows, WORKSPACE_STATES } from "../../../shared/storage-text.ts";
@@ -10,7 +10,6 @@ import { shortId } from "../../session-reference.ts";
 import { oneLine } from "../../style.ts";
 
 const NAME_LENGTH = 40;
-const POLL_MS = 1000;
 
 export const COMMANDS = [
   command({
@@ -58,8 +57,8 @@ export const COMMANDS = [
 
 /** Repeats a request until the gateway has measured everything. */
 async function measured<Body extends { readonly measuring: boolean }>(read: () => Promise<{ readonly body: Body }>): Promise<Body> {
-  let { body } = await read();
-  if (body.measuring && process.stderr.isTTY) process.stderr.write("Measuring…\n");
-  while (body.measuring) ({ body } = await delay(POLL_MS).then(read));
-  return body;
+  const { body } = await read();
+  if (!body.measuring) return body;
+  if (process.stderr.isTTY) process.stderr.write("Measuring…\n");
+  return (await waitForWork(read, ({ measuring }) => !measuring, {})).body;
 }

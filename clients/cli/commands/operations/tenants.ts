@@ -1,4 +1,3 @@
-import { setTimeout as delay } from "node:timers/promises";
 import type { OwnerInvitation, RestClient, Tenant, TenantPatch } from "#sdk";
 import { columns } from "../../../../packages/text-files/columns.ts";
 import { counted } from "../../../shared/counted.ts";
@@ -7,12 +6,11 @@ import { command } from "../../command.ts";
 import type { OptionValues } from "../../command-line.ts";
 import { askToConfirm } from "../../confirmation.ts";
 import { UsageError } from "../../errors.ts";
+import { follow } from "../../gateway/follow.ts";
 import { listing, type Result } from "../../output.ts";
 import { oneLine, utcMinute } from "../../style.ts";
 
 const TEXT_LENGTH = 2000;
-/** Interval at which the progress of a purge is read, in ms. */
-const PROGRESS_MS = 300;
 
 const ID = [{ name: "ID" }] as const;
 
@@ -123,16 +121,12 @@ export const COMMANDS = [
     async run({ args: [tenantId], options, rest }) {
       const { tenants } = rest;
       const name = options.name ?? (await askForName((await tenants.read({ tenantId })).body));
-      let { body: tenant } = await tenants.purge({ tenantId, body: { name } });
-      let reported = "";
-      while (tenant.purge !== undefined) {
-        const { step, error } = tenant.purge;
-        const failure = error === undefined ? reported : `The step ${step} failed, and is repeated. ${oneLine(error, TEXT_LENGTH)}\n`;
-        if (failure !== reported) process.stderr.write(failure);
-        reported = failure;
-        await delay(PROGRESS_MS);
-        ({ body: tenant } = await tenants.read({ tenantId }));
-      }
+      await tenants.purge({ tenantId, body: { name } });
+      const tenant = await follow<Tenant>((waiting) => tenants.wait({ tenantId }, waiting), {
+        progressOf: () => "Purging…",
+        notesOf: ({ purge }) =>
+          purge?.error === undefined ? [] : [`The step ${purge.step} failed, and is repeated. ${oneLine(purge.error, TEXT_LENGTH)}`],
+      });
       return { json: tenant, note: `Purged the tenant ${tenant.id}: ${totalsText(tenant)}.` };
     },
   }),

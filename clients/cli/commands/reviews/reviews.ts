@@ -52,7 +52,7 @@ export const COMMANDS = [
       process.stderr.write(`${formatEstimate(estimate, permissions)}\n`);
       if (!options.yes && hasTerminal() && !(await isConfirmed("Start?"))) return { exitCode: EXIT.failed };
       const { body } = await rest.reviews.create({ sessionId, body: { agentType: estimate.agentType, ...chosen } });
-      return followReview({ rest, gateway }, body, options);
+      return followReview(rest, body, options);
     },
   }),
   command({
@@ -80,7 +80,7 @@ export const COMMANDS = [
       if (options.wait && number !== "") throw new UsageError("Give either FINDING or --wait, not both.");
       const review = await findReview(rest, sessionId, options.review);
       if (number !== "") return findingResult(findFinding(review, number));
-      return options.wait ? followReview({ rest, gateway }, review, options) : reviewResult(review, options.review !== undefined);
+      return options.wait ? followReview(rest, review, options) : reviewResult(review, options.review !== undefined);
     },
   }),
   command({
@@ -94,7 +94,7 @@ export const COMMANDS = [
       const review = await findReview(rest, sessionId, options.review);
       const numbers = given.filter(Boolean).map((text) => findFinding(review, text).number);
       const body = { ...(numbers.length > 0 && { numbers }), ...(options.note && { text: options.note }) };
-      return followReview({ rest, gateway }, (await rest.reviews.send({ sessionId, reviewId: review.id, body })).body, options);
+      return followReview(rest, (await rest.reviews.send({ sessionId, reviewId: review.id, body })).body, options);
     },
   }),
   command({
@@ -118,7 +118,7 @@ export const COMMANDS = [
     options: { ...DETACH_OPTION, ...OF_REVIEW },
     async run({ args: [sessionId], options, rest, gateway }) {
       const { id: reviewId } = await findReview(rest, sessionId, options.review);
-      return followReview({ rest, gateway }, (await rest.reviews.retest({ sessionId, reviewId })).body, options);
+      return followReview(rest, (await rest.reviews.retest({ sessionId, reviewId })).body, options);
     },
   }),
   command({
@@ -156,15 +156,13 @@ function findFinding({ findings }: Review, text: string): Finding {
 }
 
 async function followReview(
-  { rest, gateway }: Pick<Clients, "rest" | "gateway">,
+  rest: Clients["rest"],
   first: Review,
   options: { readonly detach?: boolean; readonly review?: string | undefined },
 ): Promise<Result> {
   const { id: reviewId, sessionId } = first;
   if (options.detach) return { json: first, text: reviewId };
-  const review = await follow(gateway, first, {
-    read: () => rest.reviews.read({ sessionId, reviewId }),
-    isRunning: isReviewRunning,
+  const review = await follow<Review>((waiting) => rest.reviews.wait({ sessionId, reviewId }, waiting), {
     progressOf: describeReview,
     notesOf: ({ state, reviewerSessionId = "" }) => [
       `The review continues after Ctrl-C. Stop it with: diminuendo reviews stop ${shortId(sessionId)}`,

@@ -1,3 +1,4 @@
+import type { SessionTestRun } from "#sdk";
 import { command } from "../../command.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { follow } from "../../gateway/follow.ts";
@@ -13,12 +14,9 @@ export const COMMANDS = [
     example: "diminuendo sessions test $ID",
     arguments: [SESSION],
     options: { last: { about: "show the result of the last run instead of starting one" } },
-    async run({ args: [sessionId], options, rest, gateway }) {
-      const read = () => rest.sessionTests.read({ sessionId });
-      const { body: first } = await (options.last ? read() : rest.sessionTests.run({ sessionId }));
-      const run = await follow(gateway, first, {
-        read,
-        isRunning: ({ status }) => status === "pending" || status === "running",
+    async run({ args: [sessionId], options, rest }) {
+      if (!options.last) await rest.sessionTests.run({ sessionId });
+      const run = await follow<SessionTestRun>((waiting) => rest.sessionTests.wait({ sessionId }, waiting), {
         progressOf: () => "Testing…",
         notesOf: (each) => [`Running: ${harmless(each.command)}`],
       });

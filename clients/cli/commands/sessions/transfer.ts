@@ -1,16 +1,15 @@
 import { createHash } from "node:crypto";
 import { access, constants, stat } from "node:fs/promises";
 import { dirname } from "node:path";
-import { setTimeout } from "node:timers/promises";
-import type { Export, Import, RestClient, TransferProblem, UploadedFile } from "#sdk";
-import { ConnectionLostError, GatewayError } from "#sdk/shared/errors";
+import type { Export, Import, RestClient, TransferProblem, UploadedFile, WaitOptions } from "#sdk";
 import { sizeText } from "#sdk/view/size-text";
-import { isOpen, positionOf, summaryOf } from "#sdk/view/transfer-text";
+import { positionOf, summaryOf } from "#sdk/view/transfer-text";
 import { wrapLines, wrapMessage } from "../../../../packages/text-files/wrap-text.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
 import { errorText } from "../../failure.ts";
+import { follow } from "../../gateway/follow.ts";
 import { localFile, saveDownload, showProgress, uploadLocalFile } from "../../local-file.ts";
 import { VISIBILITY_OPTION } from "../../options/new-session.ts";
 import { type Result, styleOf } from "../../output.ts";
@@ -18,10 +17,6 @@ import { harmless } from "../../style.ts";
 import { withImportFile } from "./log-archive.ts";
 
 const PAGE = { limit: 200 };
-/** Shortest and longest time between two requests for the progress, in ms. */
-const POLL_MS = { first: 50, max: 1000 };
-/** Time for which the gateway may be unreachable, in ms. Its jobs continue after a restart. */
-const TIMEOUT_MS = 120_000;
 
 export const COMMANDS = [
   command({
@@ -42,7 +37,7 @@ export const COMMANDS = [
       await checkWritable(path);
       const what = options.sessions ? "sessions" : "tenant";
       const { body } = await rest.exports.create({ body: sessionId === undefined ? { what } : { what: "session", sessionId } });
-      const ended = await follow(rest, body, async () => (await rest.exports.read({ exportId: body.id })).body);
+      const ended = await followJob<Export>(rest, body.id, (waiting) => rest.exports.wait({ exportId: body.id }, waiting));
       if (ended === null) return { exitCode: EXIT.interrupted };
       const { file } = ended;
       if (file !== undefined) {
@@ -88,7 +83,7 @@ export const COMMANDS = [
         await discard(rest, file);
         throw error;
       });
-      const ended = await follow(rest, body, async () => (await rest.imports.read({ importId: body.id })).body);
+      const ended = await followJob<Import>(rest, body.id, (waiting) => rest.imports.wait({ importId: body.id }, waiting));
       await discard(rest, file);
       if (ended === null) return { exitCode: EXIT.interrupted };
       return transferResult(ended, rest.imports.problems({ importId: ended.id, ...PAGE }), nextSteps(ended));
@@ -97,33 +92,27 @@ export const COMMANDS = [
 ];
 
 /** Shows the progress of a job until it has ended. Ctrl-C cancels it, and the result is null. */
-async function follow<View extends Export | Import>(rest: RestClient, begun: View, read: () => Promise<View>): Promise<View | null> {
-  let isInterrupted = false;
-  const interrupt = () => {
-    isInterrupted = true;
-  };
+async function followJob<View extends Export | Import>(
+  rest: RestClient,
+  jobId: string,
+  wait: (options: WaitOptions<View>) => Promise<{ readonly body: View }>,
+): Promise<View | null> {
+  const interrupted = new AbortController();
+  const interrupt = () => interrupted.abort();
   process.once("SIGINT", interrupt);
   try {
-    let view: View = begun;
-    let readAt = performance.now();
-    for (let delay = POLL_MS.first; isOpen(view); delay = Math.min(POLL_MS.max, delay * 1.2)) {
-      const state = view.error === undefined ? (view.message ?? "Waiting") : `Waiting for another attempt: ${view.error}`;
-      showProgress(`${String(Math.floor(view.progress * 100)).padStart(3)}%  ${harmless(state)}`);
-      await setTimeout(delay);
-      if (isInterrupted) return await cancel(rest, view.id);
-      try {
-        view = await read();
-        readAt = performance.now();
-      } catch (error) {
-        const isTemporary = error instanceof ConnectionLostError || (error instanceof GatewayError && error.retryable);
-        if (!isTemporary || performance.now() - readAt > TIMEOUT_MS) throw error;
-      }
-    }
-    return view;
+    return await follow<View>((options) => wait({ ...options, signal: interrupted.signal }), { progressOf });
+  } catch (error) {
+    if (interrupted.signal.aborted) return await cancel(rest, jobId);
+    throw error;
   } finally {
     process.off("SIGINT", interrupt);
-    showProgress("");
   }
+}
+
+function progressOf({ error, message, progress }: Export | Import): string {
+  const state = error === undefined ? (message ?? "Waiting") : `Waiting for another attempt: ${error}`;
+  return `${String(Math.floor(progress * 100)).padStart(3)}%  ${harmless(state)}`;
 }
 
 async function cancel(rest: RestClient, jobId: string): Promise<null> {
@@ -131,7 +120,6 @@ async function cancel(rest: RestClient, jobId: string): Promise<null> {
     () => "Cancelled.",
     (error: unknown) => `The job ${jobId} was not cancelled: ${errorText(error)}`,
   );
-  showProgress("");
   process.stderr.write(`${outcome}\n`);
   return null;
 }

@@ -1,4 +1,5 @@
-import type { Answer, PendingRequest, RestClient, SessionActivity } from "#sdk";
+import type { Answer, PendingRequest, RestClient, SessionActivity, WaitOptions } from "#sdk";
+import { waitForWork } from "#sdk/rest/wait-for-work";
 import { wrapLines } from "../../../../packages/text-files/wrap-text.ts";
 import { isOpenLanding } from "../../../shared/landing.ts";
 import { pauseText } from "../../../shared/pause-text.ts";
@@ -24,10 +25,14 @@ export const COMMANDS = [
       "It also waits for queued turns and background work. Ctrl-C ends only the wait.",
     example: "diminuendo sessions wait $ID",
     arguments: [SESSION],
-    async run({ args: [sessionId], rest, gateway }) {
+    async run({ args: [sessionId], rest }) {
       const read = async () => ({ body: await activityOf(rest, sessionId) });
+      // The first read is not patient, because the address may be wrong.
+      const first = await read();
+      const wait = async (options: WaitOptions<SessionActivity | undefined>) =>
+        isRunning(first.body) ? waitForWork(read, (each) => !isRunning(each), options) : first;
       const progressOf = (each?: SessionActivity) => (each ? `${statusText(each)}…` : "");
-      const activity = await follow(gateway, (await read()).body, { read, isRunning, progressOf, notesOf: () => [] });
+      const activity = await follow(wait, { progressOf });
       const { pendingRequests: [request] = [], pause } = activity ?? {};
       if (request !== undefined) {
         const note = `${await requestText(request)}\nAnswer with: diminuendo sessions answer ${shortId(sessionId)}`;

@@ -136,6 +136,23 @@ class Request:
         return f"{self.method} {self.path}"
 
 
+@dataclass(frozen=True)
+class Wait:
+    """The conditions that end a wait for long-running work."""
+
+    field: str
+    """Field that has the state."""
+    final: Sequence[str]
+    needs_person: Sequence[str]
+    until_final: bool
+    timeout: float | None
+
+    def ends_with(self, work: Mapping[str, Any]) -> bool:
+        """A state that is newer than the SDK does not end the wait, because the spec's final states are fixed."""
+        state = work.get(self.field)
+        return state in self.final or (not self.until_final and (state in self.needs_person or work.get("needsPerson") is True))
+
+
 def _segment(name: str, value: object) -> str:
     """Encodes a path segment. Rejects those with which the URL would name another resource, such as the parent for `..`."""
     if value is None or str(value) in ("", ".", ".."):
@@ -166,7 +183,11 @@ class Requester(Protocol):
 
 
 class StreamingRequester(Requester, Protocol):
-    """A requester that also supports event streams."""
+    """A requester that also supports event streams and waits."""
+
+    async def wait(self, request: Request, wait: Wait) -> Answer:
+        """Repeats a read until its work has ended."""
+        ...
 
     def events(self, request: Request) -> AsyncIterator[ServerSentEvent]:
         """Follows an event stream."""

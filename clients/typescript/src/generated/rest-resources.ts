@@ -1,6 +1,6 @@
 // Generated from spec/rest/*.tsp by `npm run generate`. Do not edit.
 
-import type { Answer, RequestOptions, RestCaller, RestFiles, RestPages } from "../rest/rest-caller.ts";
+import type { Answer, RequestOptions, RestCaller, RestFiles, RestPages, WaitOptions } from "../rest/rest-caller.ts";
 
 import type {
   AcceptedInvitation,
@@ -1883,6 +1883,11 @@ export interface AgentProgramsInstallParams {
    */
   readonly idempotencyKey?: string;
   readonly body: AgentProgramVersion;
+}
+
+export interface AgentProgramsReadInstallationParams {
+  /** The `id` of a listed program, for example `claude-code`. */
+  readonly programId: string;
 }
 
 export interface ModelListsCreateParams {
@@ -4527,6 +4532,15 @@ export class RepositoriesRest {
   }
 
   /**
+   * Repeats `GET /api/v1/repositories/{repositoryId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `ready` or `failed`.
+   */
+  wait(input: RepositoriesReadParams, options?: WaitOptions<Repository>): Promise<Answer<Repository>> {
+    return this.#rest.wait<Repository>({"method":"GET","path":"/api/v1/repositories/{repositoryId}","body":"json"}, input, {"property":"state","final":["ready","failed"],"needsPerson":[]}, options);
+  }
+
+  /**
    * Updates a repository. Omitted fields stay unchanged. Fails with `CONFLICT` if another repository has the new location, and with
    * `INVALID_MESSAGE` for another `kind`.
    *
@@ -5128,6 +5142,16 @@ export class ComparisonsRest {
   }
 
   /**
+   * Repeats `GET /api/v1/comparisons/{comparisonId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `ready`, `stopped` or `kept`.
+   * A wait also ends for a person, if `needsPerson` is true.
+   */
+  wait(input: ComparisonsReadParams, options?: WaitOptions<Comparison>): Promise<Answer<Comparison>> {
+    return this.#rest.wait<Comparison>({"method":"GET","path":"/api/v1/comparisons/{comparisonId}","body":"json"}, input, {"property":"state","final":["ready","stopped","kept"],"needsPerson":[]}, options);
+  }
+
+  /**
    * Returns a test run. It has the whole stored output.
    *
    * Requires `session:read`. `GET /api/v1/comparisons/{comparisonId}/runs/{runId}`.
@@ -5239,6 +5263,16 @@ export class ReviewsRest {
   }
 
   /**
+   * Repeats `GET /api/v1/sessions/{sessionId}/reviews/{reviewId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `ready`, `stopped` or `failed`.
+   * A wait also ends for a person, if `state` is `waiting` or `needsPerson` is true.
+   */
+  wait(input: ReviewsReadParams, options?: WaitOptions<Review>): Promise<Answer<Review>> {
+    return this.#rest.wait<Review>({"method":"GET","path":"/api/v1/sessions/{sessionId}/reviews/{reviewId}","body":"json"}, input, {"property":"state","final":["ready","stopped","failed"],"needsPerson":["waiting"]}, options);
+  }
+
+  /**
    * Sends findings to the author. They become its next prompt, with their tests. After that turn, the reviewer's versions of the tests run
    * again. Fails with `INVALID_STATE` while a review of the session is running, or if there is nothing to send.
    *
@@ -5305,6 +5339,15 @@ export class SessionTestsRest {
   read(input: SessionTestsReadParams, options?: RequestOptions): Promise<Answer<SessionTestRun>> {
     return this.#rest.request<SessionTestRun>({"method":"GET","path":"/api/v1/sessions/{sessionId}/tests","body":"json"}, input, options);
   }
+
+  /**
+   * Repeats `GET /api/v1/sessions/{sessionId}/tests` until the work has ended, and returns it.
+   *
+   * The work has ended if `status` is `passed`, `failed`, `incompatible`, `timed_out`, `error` or `cancelled`.
+   */
+  wait(input: SessionTestsReadParams, options?: WaitOptions<SessionTestRun>): Promise<Answer<SessionTestRun>> {
+    return this.#rest.wait<SessionTestRun>({"method":"GET","path":"/api/v1/sessions/{sessionId}/tests","body":"json"}, input, {"property":"status","final":["passed","failed","incompatible","timed_out","error","cancelled"],"needsPerson":[]}, options);
+  }
 }
 
 export class LandingsRest {
@@ -5356,6 +5399,16 @@ export class LandingsRest {
    */
   read(input: LandingsReadParams, options?: RequestOptions): Promise<Answer<Landing>> {
     return this.#rest.request<Landing>({"method":"GET","path":"/api/v1/sessions/{sessionId}/landings/{landingId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Repeats `GET /api/v1/sessions/{sessionId}/landings/{landingId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `landed`, `ready` or `stopped`.
+   * A wait also ends for a person, if `state` is `held` or `needsPerson` is true.
+   */
+  wait(input: LandingsReadParams, options?: WaitOptions<Landing>): Promise<Answer<Landing>> {
+    return this.#rest.wait<Landing>({"method":"GET","path":"/api/v1/sessions/{sessionId}/landings/{landingId}","body":"json"}, input, {"property":"state","final":["landed","ready","stopped"],"needsPerson":["held"]}, options);
   }
 
   /**
@@ -5693,7 +5746,7 @@ export class AgentSignInsRest {
   }
 
   /**
-   * Starts a sign-in of an agent's program. Read the sign-in until it has a `url`, and then until it has ended. It fails after
+   * Starts a sign-in of an agent's program. Wait until it has a `url`, and then until it has ended. It fails after
    * `agentSignInTimeout`, and if the agent has no sign-in. A running sign-in of the same agent on the same gateway is cancelled.
    *
    * `POST /api/v1/agent-sign-ins`.
@@ -5709,6 +5762,16 @@ export class AgentSignInsRest {
    */
   read(input: AgentSignInsReadParams, options?: RequestOptions): Promise<Answer<AgentSignIn>> {
     return this.#rest.request<AgentSignIn>({"method":"GET","path":"/api/v1/agent-sign-ins/{signInId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Repeats `GET /api/v1/agent-sign-ins/{signInId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `status` is `complete`, `failed` or `cancelled`.
+   * A wait also ends for a person, if `status` is `waiting`.
+   */
+  wait(input: AgentSignInsReadParams, options?: WaitOptions<AgentSignIn>): Promise<Answer<AgentSignIn>> {
+    return this.#rest.wait<AgentSignIn>({"method":"GET","path":"/api/v1/agent-sign-ins/{signInId}","body":"json"}, input, {"property":"status","final":["complete","failed","cancelled"],"needsPerson":["waiting"]}, options);
   }
 
   /**
@@ -5757,7 +5820,7 @@ export class AgentProgramsRest {
   }
 
   /**
-   * Starts to install a version of a program for all tenants. List the programs until its `installation` has ended. Agents that start
+   * Starts to install a version of a program for all tenants. Responds before the installation has ended. Agents that start
    * afterwards run this version, until a release of the gateway tests a newer one. Running agents keep theirs. Fails with `CONFLICT`
    * while the gateway installs another version, and if `usesOwnCommand` is true.
    *
@@ -5765,6 +5828,24 @@ export class AgentProgramsRest {
    */
   install(input: AgentProgramsInstallParams, options?: RequestOptions): Promise<Answer<ProgramInstallation>> {
     return this.#rest.request<ProgramInstallation>({"method":"POST","path":"/api/v1/agent-programs/{programId}/install","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
+  }
+
+  /**
+   * Returns the last installation of a program. Fails with `NOT_FOUND` if no running gateway has begun one.
+   *
+   * Requires `credential:manage`. `GET /api/v1/agent-programs/{programId}/installation`.
+   */
+  readInstallation(input: AgentProgramsReadInstallationParams, options?: RequestOptions): Promise<Answer<ProgramInstallation>> {
+    return this.#rest.request<ProgramInstallation>({"method":"GET","path":"/api/v1/agent-programs/{programId}/installation","body":"json"}, input, options);
+  }
+
+  /**
+   * Repeats `GET /api/v1/agent-programs/{programId}/installation` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `complete` or `failed`.
+   */
+  waitForInstallation(input: AgentProgramsReadInstallationParams, options?: WaitOptions<ProgramInstallation>): Promise<Answer<ProgramInstallation>> {
+    return this.#rest.wait<ProgramInstallation>({"method":"GET","path":"/api/v1/agent-programs/{programId}/installation","body":"json"}, input, {"property":"state","final":["complete","failed"],"needsPerson":[]}, options);
   }
 }
 
@@ -6666,6 +6747,15 @@ export class JobsRest {
   }
 
   /**
+   * Repeats `GET /api/v1/jobs/{jobId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `done`, `dead` or `cancelled`.
+   */
+  wait(input: JobsReadParams, options?: WaitOptions<Job>): Promise<Answer<Job>> {
+    return this.#rest.wait<Job>({"method":"GET","path":"/api/v1/jobs/{jobId}","body":"json"}, input, {"property":"state","final":["done","dead","cancelled"],"needsPerson":[]}, options);
+  }
+
+  /**
    * Cancels a job. If it is running, it is interrupted, and its result is discarded. Cancelling a cancelled job changes nothing. Fails with
    * `CONFLICT` if the job has ended otherwise, or if a schedule, a turn, a comparison or a review depends on it: stop that instead.
    *
@@ -7070,7 +7160,7 @@ export class PersonalSignInsRest {
   }
 
   /**
-   * Starts a sign-in of the caller at the provider of an agent. Read it until it has a `url`, and then until it has ended. It fails after
+   * Starts a sign-in of the caller at the provider of an agent. Wait until it has a `url`, and then until it has ended. It fails after
    * `agentSignInTimeout`, and if the agent has no sign-in that the gateway can store. A running sign-in of the caller on the same gateway
    * is cancelled.
    *
@@ -7087,6 +7177,16 @@ export class PersonalSignInsRest {
    */
   read(input: PersonalSignInsReadParams, options?: RequestOptions): Promise<Answer<AgentSignIn>> {
     return this.#rest.request<AgentSignIn>({"method":"GET","path":"/api/v1/me/agent-sign-ins/{signInId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Repeats `GET /api/v1/me/agent-sign-ins/{signInId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `status` is `complete`, `failed` or `cancelled`.
+   * A wait also ends for a person, if `status` is `waiting`.
+   */
+  wait(input: PersonalSignInsReadParams, options?: WaitOptions<AgentSignIn>): Promise<Answer<AgentSignIn>> {
+    return this.#rest.wait<AgentSignIn>({"method":"GET","path":"/api/v1/me/agent-sign-ins/{signInId}","body":"json"}, input, {"property":"status","final":["complete","failed","cancelled"],"needsPerson":["waiting"]}, options);
   }
 
   /**
@@ -7430,6 +7530,15 @@ export class TenantsRest {
    */
   read(input: TenantsReadParams, options?: RequestOptions): Promise<Answer<Tenant>> {
     return this.#rest.request<Tenant>({"method":"GET","path":"/api/v1/tenants/{tenantId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Repeats `GET /api/v1/tenants/{tenantId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `active`, `suspended`, `archived` or `purged`.
+   */
+  wait(input: TenantsReadParams, options?: WaitOptions<Tenant>): Promise<Answer<Tenant>> {
+    return this.#rest.wait<Tenant>({"method":"GET","path":"/api/v1/tenants/{tenantId}","body":"json"}, input, {"property":"state","final":["active","suspended","archived","purged"],"needsPerson":[]}, options);
   }
 
   /**
@@ -7876,6 +7985,16 @@ export class AutomationRunsRest {
   }
 
   /**
+   * Repeats `GET /api/v1/automation-runs/{runId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `status` is `succeeded`, `failed`, `cancelled`, `skipped` or `missed`.
+   * A wait also ends for a person, if `status` is `waiting` or `needsPerson` is true.
+   */
+  wait(input: AutomationRunsReadParams, options?: WaitOptions<RecordedRun>): Promise<Answer<RecordedRun>> {
+    return this.#rest.wait<RecordedRun>({"method":"GET","path":"/api/v1/automation-runs/{runId}","body":"json"}, input, {"property":"status","final":["succeeded","failed","cancelled","skipped","missed"],"needsPerson":["waiting"]}, options);
+  }
+
+  /**
    * Cancels a run, and stops its turn. Fails with `INVALID_STATE` if the run has ended. For automations of others, requires
    * `automation:manage`.
    *
@@ -7965,6 +8084,15 @@ export class ExportsRest {
   }
 
   /**
+   * Repeats `GET /api/v1/exports/{exportId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `done`, `failed` or `cancelled`.
+   */
+  wait(input: ExportsReadParams, options?: WaitOptions<Export>): Promise<Answer<Export>> {
+    return this.#rest.wait<Export>({"method":"GET","path":"/api/v1/exports/{exportId}","body":"json"}, input, {"property":"state","final":["done","failed","cancelled"],"needsPerson":[]}, options);
+  }
+
+  /**
    * Lists the items that an export has left out, at most `transferProblems`. The list is empty until the export is done.
    *
    * Requires `session:read`. `GET /api/v1/exports/{exportId}/problems`.
@@ -8037,6 +8165,15 @@ export class ImportsRest {
    */
   read(input: ImportsReadParams, options?: RequestOptions): Promise<Answer<Import>> {
     return this.#rest.request<Import>({"method":"GET","path":"/api/v1/imports/{importId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Repeats `GET /api/v1/imports/{importId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `done`, `failed` or `cancelled`.
+   */
+  wait(input: ImportsReadParams, options?: WaitOptions<Import>): Promise<Answer<Import>> {
+    return this.#rest.wait<Import>({"method":"GET","path":"/api/v1/imports/{importId}","body":"json"}, input, {"property":"state","final":["done","failed","cancelled"],"needsPerson":[]}, options);
   }
 
   /**

@@ -2,8 +2,9 @@ import type { ActivityStreamEvent, Error as ErrorEvent, ServerShutdown, SessionS
 import { ConnectionLostError, GatewayError, RequestTimeoutError } from "../shared/errors.ts";
 import { backoff, Outage } from "../shared/reconnect.ts";
 import { type Cursor, compareSeq } from "../shared/session-cursor.ts";
+import { pause } from "../shared/time-limit.ts";
 import type { RequestOptions, Route } from "./rest-caller.ts";
-import { NoTokenError, pause, type RestTransport } from "./rest-transport.ts";
+import { NoTokenError, type RestTransport } from "./rest-transport.ts";
 import { askedDelay, mayRetry } from "./retries.ts";
 import { readStream } from "./stream-connection.ts";
 

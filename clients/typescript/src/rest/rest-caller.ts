@@ -8,6 +8,26 @@ export interface RequestOptions {
   readonly onProgress?: (progress: RequestProgress) => void;
 }
 
+/** Options of a wait for long-running work. */
+export interface WaitOptions<Work> {
+  /** Ends the wait, but not the work. `AbortSignal.timeout` sets a time limit. */
+  readonly signal?: AbortSignal;
+  /** If true, the wait continues while the work needs a person. */
+  readonly untilFinal?: boolean;
+  /** Called with the result of each read that does not end the wait. A promise delays the next read. */
+  readonly onUpdate?: (work: Work) => unknown;
+  /** Called when a read has failed, and the wait continues. */
+  readonly onRetry?: (error: Error, retryInMs: number) => void;
+}
+
+/** The states that end a wait. */
+export interface WorkEnds {
+  /** Property that has the state. */
+  readonly property: string;
+  readonly final: readonly string[];
+  readonly needsPerson: readonly string[];
+}
+
 /** Files of an upload. */
 export type RestFiles = Blob | readonly Blob[] | FormData;
 
@@ -49,5 +69,6 @@ export interface Route {
 /** Sends requests. */
 export interface RestCaller {
   request<Body>(route: Route, input: object, options?: RequestOptions): Promise<Answer<Body>>;
+  wait<Work>(route: Route, input: object, ends: WorkEnds, options?: WaitOptions<Work>): Promise<Answer<Work>>;
   pages<Page, Item>(route: Route, input: object, options?: RequestOptions): RestPages<Page, Item>;
 }

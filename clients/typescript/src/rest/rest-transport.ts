@@ -4,14 +4,16 @@ import { ConnectionLostError, RequestTimeoutError, UnexpectedAnswerError } from 
 import { BAD_GATEWAY } from "../shared/foreign-response.ts";
 import { randomId } from "../shared/random-id.ts";
 import { type Backoff, backoff, FirstContact, resolveBackoff } from "../shared/reconnect.ts";
-import { MAX_TIMER_MS, timeLimit, untilAborted } from "../shared/time-limit.ts";
+import { MAX_TIMER_MS, pause, timeLimit, untilAborted } from "../shared/time-limit.ts";
 import type { TokenSource } from "../shared/token.ts";
 import { unsentOf } from "../shared/unsent.ts";
 import { fetchEndpoint, type HttpRequest, httpRequest, httpUrl, sizeOf } from "./http-request.ts";
 import { type AttemptAnswer, readAnswer, readError } from "./http-response.ts";
-import type { Answer, RequestOptions, RestCaller, RestPages, Route } from "./rest-caller.ts";
+import type { Answer, RequestOptions, RestCaller, RestPages, Route, WaitOptions, WorkEnds } from "./rest-caller.ts";
 import { RestError } from "./rest-errors.ts";
 import { askedDelay, firstAnswer, isBeingHandled, mayRetry, type RetryPolicy } from "./retries.ts";
+import { endsWait, waitForWork } from "./wait-for-work.ts";
+
 import { MIN_WAIT_MS, PREFER, preferredWaitMs, waitPreference } from "./waiting.ts";
 import { WaitingCall } from "./waiting-call.ts";
 
@@ -33,7 +35,7 @@ export interface RestOptions {
   /** Maximum number of retries of a request that may be repeated. 3 by default. */
   readonly maxRetries?: number;
   /**
-   * Time for which `turns.run` waits for a gateway that is unreachable, in ms. By default four times `requestTimeoutMs`, or 0 if
+   * Time for which `turns.run` and `wait` outlast a gateway that is unreachable, in ms. By default four times `requestTimeoutMs`, or 0 if
    * `maxRetries` is 0.
    */
   readonly patienceMs?: number;
@@ -231,6 +233,17 @@ export class RestTransport implements RestCaller {
     }
   }
 
+  wait<Work>(route: Route, input: object, ends: WorkEnds, options: WaitOptions<Work> = {}): Promise<Answer<Work>> {
+    const onRetry = (error: Error, retryInMs: number) => {
+      this.onRetry?.({ endpoint: `${route.method} ${route.path}`, error, retryInMs });
+      options.onRetry?.(error, retryInMs);
+    };
+    const read = () => this.request<Work>(route, input, options);
+    // An address that has never responded may be wrong.
+    const patienceMs = () => (this.#hasContact ? this.#patienceMs : 0);
+    return waitForWork(read, (work) => endsWait(work, ends, options.untilFinal), { ...options, onRetry }, patienceMs);
+  }
+
   pages<Page, Item>(route: Route, input: object, options?: RequestOptions): RestPages<Page, Item> {
     return new PageLoop<Page, Item>((cursor) => this.request<Page>(route, cursor === null ? input : { ...input, cursor }, options));
   }
@@ -336,25 +349,6 @@ function authorize(headers: Headers, token: string): void {
   } catch {
     throw new TypeError("The token contains characters that are not allowed in an HTTP header.");
   }
-}
-
-/** Waits. @throws the signal's reason */
-export function pause(ms: number, signal: AbortSignal | undefined): Promise<void> {
-  return new Promise((resolve, reject) => {
-    signal?.throwIfAborted();
-    const stop = () => {
-      clearTimeout(timer);
-      reject(signal?.reason);
-    };
-    const timer = setTimeout(
-      () => {
-        signal?.removeEventListener("abort", stop);
-        resolve();
-      },
-      Math.min(ms, MAX_TIMER_MS),
-    );
-    signal?.addEventListener("abort", stop, { once: true });
-  });
 }
 
 /** Fields common to all pages. */

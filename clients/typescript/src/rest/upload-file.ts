@@ -2,9 +2,9 @@ import type { RestResources } from "../generated/rest-resources.ts";
 import type { ErrorCode, ResumableUpload, UploadedFile } from "../generated/types.ts";
 import { ConnectionLostError, RequestTimeoutError, UnexpectedAnswerError } from "../shared/errors.ts";
 import { type Backoff, backoff } from "../shared/reconnect.ts";
+import { pause } from "../shared/time-limit.ts";
 import type { RequestOptions } from "./rest-caller.ts";
 import { RestError } from "./rest-errors.ts";
-import { pause } from "./rest-transport.ts";
 import { askedDelay } from "./retries.ts";
 
 /** Content to upload: a `File`, a `Blob`, or anything else that can be read in parts. */

@@ -29,12 +29,16 @@ function declarations(model: SdkModel): string[] {
   });
   return [
     `const heartbeatInterval = ${heartbeatMs} * time.Millisecond`,
-    `var retryableCodes = []string{${retryableCodes.map((code) => `"${code}"`).join(", ")}}`,
+    `var retryableCodes = ${strings(retryableCodes)}`,
     block("var unions = map[reflect.Type][]variant", table.join("")),
     ...[...types.enums.values()].map(enumeration),
     ...[...types.unions.values()].map(union),
     ...[...types.objects.values()].flatMap((object) => structure(object, model)),
   ];
+}
+
+function strings(values: readonly string[]): string {
+  return `[]string{${values.map((value) => `"${value}"`).join(", ")}}`;
 }
 
 /** Starts a description with a name. */
@@ -113,7 +117,7 @@ function services(model: SdkModel): string[] {
   ];
 }
 
-function serviceMethod({ operation, doc, path, params, body, result, statuses, mode }: Method, name: string): string {
+function serviceMethod({ operation, doc, path, params, body, result, statuses, mode, wait }: Method, name: string): string {
   const { takesFiles, takesBytes } = operation;
   const bodyType = takesFiles ? "[]FileUpload" : takesBytes ? "[]byte" : body && goType(body);
   const declared = [
@@ -131,6 +135,7 @@ function serviceMethod({ operation, doc, path, params, body, result, statuses, m
     params && "params: params",
     `statuses: []int{${statuses.join(", ")}}`,
     mode !== "plain" && `mode: mode${upperFirst(mode)}`,
+    wait && `ends: &ends{"${wait.property}", ${strings(wait.final)}, ${strings(wait.needsPerson)}}`,
     "options: options",
   ];
   const type = "type" in result ? goType(result.type, result.type.kind === "object") : "";

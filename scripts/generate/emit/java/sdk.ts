@@ -15,6 +15,7 @@ import {
   type Type,
   type UnionType,
 } from "../typed/types.ts";
+import type { Wait } from "../waits.ts";
 import { block, constantName, documented, fieldType, html, importsOf, isClassName, javadoc, javaName, javaType } from "./source.ts";
 
 const FOLDER = "clients/java/src/generated/java";
@@ -167,7 +168,7 @@ function serviceType(type: Type): string {
   return isHidden && (type.kind === "object" || type.kind === "union") ? `diminuendo.model.${name}` : name;
 }
 
-function serviceMethod({ operation, name, doc, path, params, body, result, statuses, mode }: Method): string {
+function serviceMethod({ operation, name, doc, path, params, body, result, statuses, mode, wait }: Method): string {
   const { takesFiles, takesBytes } = operation;
   const bodyType = takesFiles ? "List<FileUpload>" : takesBytes ? "byte[]" : body && serviceType(body);
   const argument = (field: Field) => javaName(field.name).replace(/^(caller|params|options)$/, "$1_");
@@ -189,10 +190,16 @@ function serviceMethod({ operation, name, doc, path, params, body, result, statu
   const [returned, callee] = {
     none: ["void", "caller.perform("],
     bytes: ["InputStream", "return caller.download("],
-    json: [type, `return caller.fetch(${type}.class, `],
+    json: [type, wait ? `return caller.waitFor(${type}.class, ${ends(wait)}, ` : `return caller.fetch(${type}.class, `],
     items: [`Items<${type}>`, `return new Items<>(caller, ${type}.class, () -> `],
     events: [`EventStream<${type}>`, `return caller.follow(${type}.class, `],
   }[result.kind];
-  const head = `public ${returned} ${javaName(name)}(${declared.filter(Boolean).join(", ")})`;
+  // Every object has a method `wait`.
+  const head = `public ${returned} ${wait && name === "wait" ? "waitFor" : javaName(name)}(${declared.filter(Boolean).join(", ")})`;
   return documented(doc) + block(head, [`${callee}${parts.join("")});`]);
+}
+
+function ends({ property, final, needsPerson }: Wait): string {
+  const lists = [final, needsPerson].map((states) => `List.of(${states.map((state) => `"${state}"`).join(", ")})`);
+  return `new WorkEnds("${property}", ${lists.join(", ")})`;
 }

@@ -3,6 +3,7 @@ import { operationError } from "../../spec-error.ts";
 import { operationDoc } from "../needed-permissions.ts";
 import { EVENT_STREAM, finalResponses, isSlow, operationsOf, ownParameters, resourcesOf } from "../operations.ts";
 import { specFiles } from "../source-file.ts";
+import { type Wait, waitOf } from "../waits.ts";
 import { type Argument, argumentsOf, declaration, gathered, methodDoc, methodHead } from "./parameters.ts";
 import { docString, INDENT, importFrom, listed, pythonLiteral, pythonModule, snakeCase } from "./source.ts";
 import { namesIn, pythonType } from "./types.ts";
@@ -13,6 +14,7 @@ const OWN = ["forward"];
 const READ_CONDITIONS = ["if-match", "if-none-match"];
 /** Member of a body that describes the output of a turn. */
 const OUTPUT_SCHEMA = "outputSchema";
+const WAIT_DOC = "With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.";
 const INNER = `${INDENT}${INDENT}`;
 const DEEPER = `${INNER}${INDENT}`;
 
@@ -91,7 +93,7 @@ ${methods.join("\n")}`;
       importFrom("..._output", used(["Output", "OutputParser", "OutputType", "Parsed"])),
       importFrom(
         "..._requester",
-        used(["FileUpload", "Request", "Requester", "ServerSentEvent", "StreamingRequester", "Versioned", "pages"]),
+        used(["FileUpload", "Request", "Requester", "ServerSentEvent", "StreamingRequester", "Versioned", "Wait", "pages"]),
       ),
       importFrom("...sync.requester", used(["SyncRequester"])),
       importFrom(".types", own),
@@ -106,6 +108,8 @@ ${properties.join("")}`,
 
 function methodsOf(protocol: ProtocolModel, operation: OperationModel, style: Style): string[] {
   const methods = [method(protocol, operation, style)];
+  const wait = waitOf(protocol, operation);
+  if (wait !== undefined) methods.push(method(protocol, operation, style, wait));
   const item = itemTypeOf(protocol, operation);
   if (item !== null) methods.push(pagingMethod(protocol, operation, item, style));
   const event = eventTypeOf(operation);
@@ -114,12 +118,13 @@ function methodsOf(protocol: ProtocolModel, operation: OperationModel, style: St
   return methods;
 }
 
-function method(protocol: ProtocolModel, operation: OperationModel, style: Style): string {
+function method(protocol: ProtocolModel, operation: OperationModel, style: Style, wait?: Wait): string {
   const args = givenTo(protocol, operation).filter(({ wireName }) => !isOfStream(operation, wireName));
   const answer = answerOf(operation);
   const files = operation.takesFiles ? ["files: Sequence[FileUpload]"] : operation.takesBytes ? ["data: bytes"] : [];
-  const head = (result: string, prefix = style.def) => methodHead(snakeCase(operation.name), args, result, files, prefix);
-  const doc = methodDoc(operationDoc(operation), args, INNER);
+  const more = wait ? ["until_final: bool = False", "timeout: float | None = None"] : files;
+  const head = (result: string, prefix = style.def) => methodHead(snakeCase((wait ?? operation).name), args, result, more, prefix);
+  const doc = methodDoc(wait ? `${wait.doc}\n\n${WAIT_DOC}` : operationDoc(operation), args, INNER);
   switch (answer.kind) {
     case "nothing":
       return `${head("None")}${doc}${requestOf(protocol, operation, args)}${INNER}${style.wait}self._requester.request(request)\n`;
@@ -132,8 +137,10 @@ function method(protocol: ProtocolModel, operation: OperationModel, style: Style
       const returned = isVersioned
         ? `${INNER}return Versioned(answer.body, answer.etag, answer.is_replayed)`
         : `${INNER}${body}: ${type} = answer.body\n${INNER}return ${body}`;
-
-      return `${head(result)}${doc}${requestOf(protocol, operation, args)}${INNER}answer = ${style.wait}self._requester.request(request)\n${returned}\n`;
+      const ends = wait && [wait.property, wait.final, wait.needsPerson].map((value) => pythonLiteral(value));
+      const waiting = ends ? `${INNER}wait = Wait${listed("(", [...ends, "until_final", "timeout"], ")", INNER)}\n` : "";
+      const call = wait ? "wait(request, wait)" : "request(request)";
+      return `${head(result)}${doc}${requestOf(protocol, operation, args)}${waiting}${INNER}answer = ${style.wait}self._requester.${call}\n${returned}\n`;
     }
   }
 }

@@ -3,11 +3,12 @@ import { selectLimits } from "../../client-parts.ts";
 import { operationDoc } from "../needed-permissions.ts";
 import { EVENT_STREAM, finalResponses, isSlow, operationName } from "../operations.ts";
 import { isPage, responseBodyOf } from "../rest-client.ts";
+import { type Wait, waitOf } from "../waits.ts";
 import { elementOf, type Field, type ObjectType, type Type, TypeTable } from "./types.ts";
 
 /* The part of the Go and Java SDKs that is the same in both: which methods and types exist. */
 
-/** A method of a service. An operation has one, and further ones for the items of all its pages and for its stream. */
+/** A method of a service. An operation has one, and further ones for the items of all its pages, for its stream and for its wait. */
 export interface Method {
   readonly operation: OperationModel;
   readonly name: string;
@@ -22,6 +23,8 @@ export interface Method {
   readonly statuses: readonly number[];
   /** `keyed` takes an `Idempotency-Key`. So do `slow`, which responds with its progress, and `job`, which outlasts the gateway. */
   readonly mode: "plain" | "keyed" | "slow" | "job";
+  /** Present if the method repeats its read until the work has ended. */
+  readonly wait?: Wait;
 }
 
 export interface SdkModel {
@@ -57,7 +60,9 @@ export function sdkModel(protocol: ProtocolModel): SdkModel {
 
 /** Returns the method that the sample of an operation calls. */
 export function sampleMethod({ services }: SdkModel, { resource, name }: OperationModel, { streams }: SampleInput): Method {
-  const method = services.get(resource)?.findLast((one) => one.operation.name === name && (streams || one.result.kind !== "events"));
+  const method = services
+    .get(resource)
+    ?.findLast((one) => one.operation.name === name && !one.wait && (streams || one.result.kind !== "events"));
   if (method === undefined) throw new Error(`The SDKs have no method for ${resource}.${name}.`);
   return method;
 }
@@ -65,7 +70,7 @@ export function sampleMethod({ services }: SdkModel, { resource, name }: Operati
 function buildModel(protocol: ProtocolModel): SdkModel {
   const types = new TypeTable(protocol.$defs);
   for (const name of ["ProblemDetails", "RequestProgress"]) types.named(name);
-  const methods = protocol.operations.flatMap((operation) => methodsOf(operation, types));
+  const methods = protocol.operations.flatMap((operation) => methodsOf(operation, types, waitOf(protocol, operation)));
   const inputs = new Set(methods.flatMap(({ params }) => params?.name ?? []));
   const visit = (type: Type | { readonly name: string }) => {
     if (!("name" in type) || inputs.has(type.name)) return;
@@ -83,7 +88,7 @@ function buildModel(protocol: ProtocolModel): SdkModel {
   };
 }
 
-function methodsOf(operation: OperationModel, types: TypeTable): Method[] {
+function methodsOf(operation: OperationModel, types: TypeTable, wait: Wait | undefined): Method[] {
   const { name, parameters, path } = operation;
   const owner = operationName(operation);
   const endpoint = `\`${operation.method} ${path}\``;
@@ -119,7 +124,7 @@ function methodsOf(operation: OperationModel, types: TypeTable): Method[] {
     statuses: responses.map(({ status }) => status),
     mode: isSlow(operation) ? "slow" : takes("prefer") ? "job" : takes("idempotency-key") ? "keyed" : "plain",
   };
-  const methods = [method];
+  const methods = [method, ...(wait ? [{ ...method, name: wait.name, doc: wait.doc, wait }] : [])];
   const page = "type" in method.result && "name" in method.result.type ? types.objects.get(method.result.type.name) : undefined;
   const items = page?.fields.find((field) => field.name === "items")?.type;
   if (isPage(operation) && items?.kind === "list") {

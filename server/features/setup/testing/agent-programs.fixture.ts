@@ -23,5 +23,9 @@ export default {
       await writeFile(join(bin, "codex-acp"), "");
       return { path, body: { version: VERSION } };
     },
+    "AgentPrograms.readInstallation": async (tenant) => {
+      await tenant.call("AgentPrograms.install");
+      return { path };
+    },
   },
 } satisfies Fixture;

@@ -70,7 +70,8 @@ async function runTurn(step: Step, paragraphs: Paragraphs, time: WorkingTime): P
     const message = isAsking ? "The agent waits for an answer in its session." : forLimit;
     if (message === undefined) time.run();
     else time.pause();
-    return parts.store.apply(key, { type: "repair_paused", message });
+    const resumes = !isAsking && session.state.pause?.shown.resumesAt !== undefined;
+    return parts.store.apply(key, { type: "repair_paused", message, resumes });
   };
   const { advice, ...policy } = repairPermissions(step);
   // The turn can take hours, in which the session must be free to move to another gateway.

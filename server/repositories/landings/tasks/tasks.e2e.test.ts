@@ -92,7 +92,7 @@ test("a stopped predecessor holds the next task until it is landing again, or th
   expect(await api.call("GET", `/sessions/${last}`)).toMatchObject({ name: "cat two.txt one.txt > all.txt" });
   await expect
     .poll(() => api.latest(last))
-    .toMatchObject({ state: "waiting", waitsFor: first, message: expect.stringContaining("is held") });
+    .toMatchObject({ state: "waiting", waitsFor: first, needsPerson: true, message: expect.stringContaining("is held") });
 
   await api.post("/turns", { sessionId: first, text: "echo 1 > one.txt" });
   for (const id of [second, third]) expect(await api.until(id)).toMatchObject({ ...held("other_tasks", "was stopped"), waitsFor: first });

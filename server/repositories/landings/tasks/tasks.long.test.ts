@@ -90,6 +90,7 @@ test("a task waits through a usage limit and a restart, which do not count towar
   gateway = await startTestGateway({ ...options, dataDir: gateway.dataDir });
   api = landingClient(gateway);
   await expect.poll(() => api.latest(first), PATIENT).toMatchObject({ state: "working", message: expect.stringContaining("usage limit") });
+  for (const id of [first, second]) expect(await api.latest(id)).not.toHaveProperty("needsPerson");
 
   aheadMs += LIMIT_MS;
   for (const id of [first, second]) {

@@ -17,7 +17,7 @@ from .._http import USER_AGENT, HttpClients
 from .._outage import WARN_AFTER, FirstContact
 from .._reconnect import Backoff, backoff
 from .._redirects import repeats
-from .._requester import Answer, Request, ServerSentEvent
+from .._requester import Answer, Request, ServerSentEvent, Wait
 from .._token import LEAD, NoTokenError, TokenSource, bearer_of, expiry_of, token_of
 from ..errors import ConnectionLostError, DiminuendoError, RequestTimeoutError
 from .errors import (
@@ -33,6 +33,7 @@ from .errors import (
 )
 from .event_stream import CONNECT_TIMEOUT, EventStream
 from .retry import OnRetry, Retry
+from .wait_for_work import wait_for_work
 from .waiting import MIN_WAIT, PREFER, OnProgress, is_progress, preferred_wait, wait_preference
 from .waiting_call import WaitingCall
 
@@ -198,6 +199,20 @@ class RestRequester:
             if self._on_retry is not None:
                 self._on_retry(Retry(request.name, failure, delay))
             await asyncio.sleep(delay)
+
+    async def wait(self, request: Request, wait: Wait) -> Answer:
+        def on_retry(error: Exception, delay: float) -> None:
+            if self._on_retry is not None:
+                self._on_retry(Retry(request.name, error, delay))
+
+        try:
+            async with asyncio.timeout(wait.timeout) as limit:
+                # An address that has never responded may be wrong.
+                return await wait_for_work(lambda: self.request(request), wait, lambda: self._patience if self._has_contact else 0, on_retry)
+        except TimeoutError:
+            if limit.expired():
+                raise RequestTimeoutError(f"The work of {request.name} has not ended within {wait.timeout:g} s. It continues.") from None
+            raise
 
     async def read(self, request: Request) -> AsyncIterator[bytes]:
         try:

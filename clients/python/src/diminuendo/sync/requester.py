@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 
 import httpx
 
-from .._requester import Answer, Request, ServerSentEvent, pages
+from .._requester import Answer, Request, ServerSentEvent, Wait, pages
 from ..errors import ClosedError, ConnectionLostError
 from ..rest.client import RestClient
 from .loop_thread import LoopThread, loop_thread
@@ -61,6 +61,9 @@ class SyncRequester:
 
     def request(self, request: Request) -> Answer:
         return self.call(lambda rest: rest._requester.request(request))
+
+    def wait(self, request: Request, wait: Wait) -> Answer:
+        return self.call(lambda rest: rest._requester.wait(request, wait))
 
     def read(self, request: Request) -> Generator[bytes, None, None]:
         return self.iterate(lambda rest: rest._requester.read(request))

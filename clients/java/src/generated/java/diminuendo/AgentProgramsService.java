@@ -3,6 +3,7 @@
 package diminuendo;
 
 import diminuendo.model.*;
+import java.util.List;
 
 /** The endpoints of {@link Services#agentPrograms}. */
 public final class AgentProgramsService {
@@ -46,12 +47,28 @@ public final class AgentProgramsService {
   }
 
   /**
-   * Starts to install a version of a program for all tenants. List the programs until its {@code installation} has ended. Agents that start
+   * Starts to install a version of a program for all tenants. Responds before the installation has ended. Agents that start
    * afterwards run this version, until a release of the gateway tests a newer one. Running agents keep theirs. Fails with {@code CONFLICT}
    * while the gateway installs another version, and if {@code usesOwnCommand} is true.
    * <p><code>POST /api/v1/agent-programs/{programId}/install</code>.
    */
   public ProgramInstallation install(String programId, AgentProgramVersion body, CallOption... options) {
     return caller.fetch(ProgramInstallation.class, new Call("POST", "/api/v1/agent-programs/{programId}/install", Call.Mode.KEYED, options, 202).path("programId", programId).json(body));
+  }
+
+  /**
+   * Returns the last installation of a program. Fails with {@code NOT_FOUND} if no running gateway has begun one.
+   * <p><code>GET /api/v1/agent-programs/{programId}/installation</code>. Requires {@code credential:manage}.
+   */
+  public ProgramInstallation readInstallation(String programId, CallOption... options) {
+    return caller.fetch(ProgramInstallation.class, new Call("GET", "/api/v1/agent-programs/{programId}/installation", Call.Mode.PLAIN, options, 200).path("programId", programId));
+  }
+
+  /**
+   * Repeats <code>GET /api/v1/agent-programs/{programId}/installation</code> until the work has ended, and returns it.
+   * <p>The work has ended if {@code state} is {@code complete} or {@code failed}.
+   */
+  public ProgramInstallation waitForInstallation(String programId, CallOption... options) {
+    return caller.waitFor(ProgramInstallation.class, new WorkEnds("state", List.of("complete", "failed"), List.of()), new Call("GET", "/api/v1/agent-programs/{programId}/installation", Call.Mode.PLAIN, options, 200).path("programId", programId));
   }
 }

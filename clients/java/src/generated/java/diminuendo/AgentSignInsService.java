@@ -3,6 +3,7 @@
 package diminuendo;
 
 import diminuendo.model.*;
+import java.util.List;
 
 /** The endpoints of {@link Services#agentSignIns}. */
 public final class AgentSignInsService {
@@ -11,7 +12,7 @@ public final class AgentSignInsService {
   AgentSignInsService(Caller caller) { this.caller = caller; }
 
   /**
-   * Starts a sign-in of an agent's program. Read the sign-in until it has a {@code url}, and then until it has ended. It fails after
+   * Starts a sign-in of an agent's program. Wait until it has a {@code url}, and then until it has ended. It fails after
    * {@code agentSignInTimeout}, and if the agent has no sign-in. A running sign-in of the same agent on the same gateway is cancelled.
    * <p>{@code POST /api/v1/agent-sign-ins}.
    */
@@ -25,6 +26,15 @@ public final class AgentSignInsService {
    */
   public AgentSignIn read(String signInId, CallOption... options) {
     return caller.fetch(AgentSignIn.class, new Call("GET", "/api/v1/agent-sign-ins/{signInId}", Call.Mode.PLAIN, options, 200).path("signInId", signInId));
+  }
+
+  /**
+   * Repeats <code>GET /api/v1/agent-sign-ins/{signInId}</code> until the work has ended, and returns it.
+   * <p>The work has ended if {@code status} is {@code complete}, {@code failed} or {@code cancelled}.
+   * A wait also ends for a person, if {@code status} is {@code waiting}.
+   */
+  public AgentSignIn waitFor(String signInId, CallOption... options) {
+    return caller.waitFor(AgentSignIn.class, new WorkEnds("status", List.of("complete", "failed", "cancelled"), List.of("waiting")), new Call("GET", "/api/v1/agent-sign-ins/{signInId}", Call.Mode.PLAIN, options, 200).path("signInId", signInId));
   }
 
   /**

@@ -3,6 +3,7 @@
 package diminuendo;
 
 import diminuendo.model.*;
+import java.util.List;
 
 /** The endpoints of {@link Services#automationRuns}. */
 public final class AutomationRunsService {
@@ -16,6 +17,15 @@ public final class AutomationRunsService {
    */
   public RecordedRun read(String runId, CallOption... options) {
     return caller.fetch(RecordedRun.class, new Call("GET", "/api/v1/automation-runs/{runId}", Call.Mode.PLAIN, options, 200).path("runId", runId));
+  }
+
+  /**
+   * Repeats <code>GET /api/v1/automation-runs/{runId}</code> until the work has ended, and returns it.
+   * <p>The work has ended if {@code status} is {@code succeeded}, {@code failed}, {@code cancelled}, {@code skipped} or {@code missed}.
+   * A wait also ends for a person, if {@code status} is {@code waiting} or {@code needsPerson} is true.
+   */
+  public RecordedRun waitFor(String runId, CallOption... options) {
+    return caller.waitFor(RecordedRun.class, new WorkEnds("status", List.of("succeeded", "failed", "cancelled", "skipped", "missed"), List.of("waiting")), new Call("GET", "/api/v1/automation-runs/{runId}", Call.Mode.PLAIN, options, 200).path("runId", runId));
   }
 
   /**

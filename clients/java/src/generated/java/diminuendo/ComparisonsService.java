@@ -3,6 +3,7 @@
 package diminuendo;
 
 import diminuendo.model.*;
+import java.util.List;
 
 /** The endpoints of {@link Services#comparisons}. */
 public final class ComparisonsService {
@@ -61,6 +62,15 @@ public final class ComparisonsService {
    */
   public Comparison read(String comparisonId, CallOption... options) {
     return caller.fetch(Comparison.class, new Call("GET", "/api/v1/comparisons/{comparisonId}", Call.Mode.PLAIN, options, 200).path("comparisonId", comparisonId));
+  }
+
+  /**
+   * Repeats <code>GET /api/v1/comparisons/{comparisonId}</code> until the work has ended, and returns it.
+   * <p>The work has ended if {@code state} is {@code ready}, {@code stopped} or {@code kept}.
+   * A wait also ends for a person, if {@code needsPerson} is true.
+   */
+  public Comparison waitFor(String comparisonId, CallOption... options) {
+    return caller.waitFor(Comparison.class, new WorkEnds("state", List.of("ready", "stopped", "kept"), List.of()), new Call("GET", "/api/v1/comparisons/{comparisonId}", Call.Mode.PLAIN, options, 200).path("comparisonId", comparisonId));
   }
 
   /**

@@ -3,6 +3,7 @@
 package diminuendo;
 
 import diminuendo.model.*;
+import java.util.List;
 
 /** The endpoints of {@link Services#exports}. */
 public final class ExportsService {
@@ -61,6 +62,14 @@ public final class ExportsService {
    */
   public Export read(String exportId, CallOption... options) {
     return caller.fetch(Export.class, new Call("GET", "/api/v1/exports/{exportId}", Call.Mode.PLAIN, options, 200).path("exportId", exportId));
+  }
+
+  /**
+   * Repeats <code>GET /api/v1/exports/{exportId}</code> until the work has ended, and returns it.
+   * <p>The work has ended if {@code state} is {@code done}, {@code failed} or {@code cancelled}.
+   */
+  public Export waitFor(String exportId, CallOption... options) {
+    return caller.waitFor(Export.class, new WorkEnds("state", List.of("done", "failed", "cancelled"), List.of()), new Call("GET", "/api/v1/exports/{exportId}", Call.Mode.PLAIN, options, 200).path("exportId", exportId));
   }
 
   /**

@@ -3,6 +3,7 @@
 package diminuendo;
 
 import diminuendo.model.*;
+import java.util.List;
 
 /** The endpoints of {@link Services#imports}. */
 public final class ImportsService {
@@ -73,6 +74,14 @@ public final class ImportsService {
    */
   public Import read(String importId, CallOption... options) {
     return caller.fetch(Import.class, new Call("GET", "/api/v1/imports/{importId}", Call.Mode.PLAIN, options, 200).path("importId", importId));
+  }
+
+  /**
+   * Repeats <code>GET /api/v1/imports/{importId}</code> until the work has ended, and returns it.
+   * <p>The work has ended if {@code state} is {@code done}, {@code failed} or {@code cancelled}.
+   */
+  public Import waitFor(String importId, CallOption... options) {
+    return caller.waitFor(Import.class, new WorkEnds("state", List.of("done", "failed", "cancelled"), List.of()), new Call("GET", "/api/v1/imports/{importId}", Call.Mode.PLAIN, options, 200).path("importId", importId));
   }
 
   /**

@@ -3,6 +3,7 @@
 package diminuendo;
 
 import diminuendo.model.*;
+import java.util.List;
 
 /** The endpoints of {@link Services#jobs}. */
 public final class JobsService {
@@ -42,6 +43,14 @@ public final class JobsService {
    */
   public Job read(String jobId, CallOption... options) {
     return caller.fetch(Job.class, new Call("GET", "/api/v1/jobs/{jobId}", Call.Mode.PLAIN, options, 200).path("jobId", jobId));
+  }
+
+  /**
+   * Repeats <code>GET /api/v1/jobs/{jobId}</code> until the work has ended, and returns it.
+   * <p>The work has ended if {@code state} is {@code done}, {@code dead} or {@code cancelled}.
+   */
+  public Job waitFor(String jobId, CallOption... options) {
+    return caller.waitFor(Job.class, new WorkEnds("state", List.of("done", "dead", "cancelled"), List.of()), new Call("GET", "/api/v1/jobs/{jobId}", Call.Mode.PLAIN, options, 200).path("jobId", jobId));
   }
 
   /**

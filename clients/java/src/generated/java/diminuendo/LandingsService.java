@@ -3,6 +3,7 @@
 package diminuendo;
 
 import diminuendo.model.*;
+import java.util.List;
 
 /** The endpoints of {@link Services#landings}. */
 public final class LandingsService {
@@ -61,6 +62,15 @@ public final class LandingsService {
    */
   public Landing read(String sessionId, String landingId, CallOption... options) {
     return caller.fetch(Landing.class, new Call("GET", "/api/v1/sessions/{sessionId}/landings/{landingId}", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).path("landingId", landingId));
+  }
+
+  /**
+   * Repeats <code>GET /api/v1/sessions/{sessionId}/landings/{landingId}</code> until the work has ended, and returns it.
+   * <p>The work has ended if {@code state} is {@code landed}, {@code ready} or {@code stopped}.
+   * A wait also ends for a person, if {@code state} is {@code held} or {@code needsPerson} is true.
+   */
+  public Landing waitFor(String sessionId, String landingId, CallOption... options) {
+    return caller.waitFor(Landing.class, new WorkEnds("state", List.of("landed", "ready", "stopped"), List.of("held")), new Call("GET", "/api/v1/sessions/{sessionId}/landings/{landingId}", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).path("landingId", landingId));
   }
 
   /**

@@ -3,6 +3,7 @@
 package diminuendo;
 
 import diminuendo.model.*;
+import java.util.List;
 
 /** The endpoints of {@link Services#repositories}. */
 public final class RepositoriesService {
@@ -54,6 +55,14 @@ public final class RepositoriesService {
    */
   public Repository read(String repositoryId, CallOption... options) {
     return caller.fetch(Repository.class, new Call("GET", "/api/v1/repositories/{repositoryId}", Call.Mode.PLAIN, options, 200).path("repositoryId", repositoryId));
+  }
+
+  /**
+   * Repeats <code>GET /api/v1/repositories/{repositoryId}</code> until the work has ended, and returns it.
+   * <p>The work has ended if {@code state} is {@code ready} or {@code failed}.
+   */
+  public Repository waitFor(String repositoryId, CallOption... options) {
+    return caller.waitFor(Repository.class, new WorkEnds("state", List.of("ready", "failed"), List.of()), new Call("GET", "/api/v1/repositories/{repositoryId}", Call.Mode.PLAIN, options, 200).path("repositoryId", repositoryId));
   }
 
   /**

@@ -3,6 +3,7 @@
 package diminuendo;
 
 import diminuendo.model.*;
+import java.util.List;
 
 /** The endpoints of {@link Services#reviews}. */
 public final class ReviewsService {
@@ -68,6 +69,15 @@ public final class ReviewsService {
    */
   public Review read(String sessionId, String reviewId, CallOption... options) {
     return caller.fetch(Review.class, new Call("GET", "/api/v1/sessions/{sessionId}/reviews/{reviewId}", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).path("reviewId", reviewId));
+  }
+
+  /**
+   * Repeats <code>GET /api/v1/sessions/{sessionId}/reviews/{reviewId}</code> until the work has ended, and returns it.
+   * <p>The work has ended if {@code state} is {@code ready}, {@code stopped} or {@code failed}.
+   * A wait also ends for a person, if {@code state} is {@code waiting} or {@code needsPerson} is true.
+   */
+  public Review waitFor(String sessionId, String reviewId, CallOption... options) {
+    return caller.waitFor(Review.class, new WorkEnds("state", List.of("ready", "stopped", "failed"), List.of("waiting")), new Call("GET", "/api/v1/sessions/{sessionId}/reviews/{reviewId}", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).path("reviewId", reviewId));
   }
 
   /**

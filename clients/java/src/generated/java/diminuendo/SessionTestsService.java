@@ -3,6 +3,7 @@
 package diminuendo;
 
 import diminuendo.model.*;
+import java.util.List;
 
 /** The endpoints of {@link Services#sessionTests}. */
 public final class SessionTestsService {
@@ -25,5 +26,13 @@ public final class SessionTestsService {
    */
   public SessionTestRun read(String sessionId, CallOption... options) {
     return caller.fetch(SessionTestRun.class, new Call("GET", "/api/v1/sessions/{sessionId}/tests", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
+  }
+
+  /**
+   * Repeats <code>GET /api/v1/sessions/{sessionId}/tests</code> until the work has ended, and returns it.
+   * <p>The work has ended if {@code status} is {@code passed}, {@code failed}, {@code incompatible}, {@code timed_out}, {@code error} or {@code cancelled}.
+   */
+  public SessionTestRun waitFor(String sessionId, CallOption... options) {
+    return caller.waitFor(SessionTestRun.class, new WorkEnds("status", List.of("passed", "failed", "incompatible", "timed_out", "error", "cancelled"), List.of()), new Call("GET", "/api/v1/sessions/{sessionId}/tests", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId));
   }
 }

@@ -3,6 +3,7 @@
 package diminuendo;
 
 import diminuendo.model.*;
+import java.util.List;
 
 /** The endpoints of {@link Services#tenants}. */
 public final class TenantsService {
@@ -50,6 +51,14 @@ public final class TenantsService {
    */
   public Tenant read(String tenantId, CallOption... options) {
     return caller.fetch(Tenant.class, new Call("GET", "/api/v1/tenants/{tenantId}", Call.Mode.PLAIN, options, 200).path("tenantId", tenantId));
+  }
+
+  /**
+   * Repeats <code>GET /api/v1/tenants/{tenantId}</code> until the work has ended, and returns it.
+   * <p>The work has ended if {@code state} is {@code active}, {@code suspended}, {@code archived} or {@code purged}.
+   */
+  public Tenant waitFor(String tenantId, CallOption... options) {
+    return caller.waitFor(Tenant.class, new WorkEnds("state", List.of("active", "suspended", "archived", "purged"), List.of()), new Call("GET", "/api/v1/tenants/{tenantId}", Call.Mode.PLAIN, options, 200).path("tenantId", tenantId));
   }
 
   /**

@@ -40,6 +40,8 @@ final class Call {
   boolean mayHaveArrived;
   /** True for work that has begun, which waits for a gateway that is unreachable. */
   boolean isPatient;
+  boolean untilFinal;
+  long maxWait = Long.MAX_VALUE;
 
   private final String method;
   private final int[] statuses;

@@ -2,6 +2,7 @@ package diminuendo;
 
 import diminuendo.model.RequestProgress;
 import java.net.http.HttpHeaders;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
 
@@ -27,6 +28,16 @@ public final class CallOption {
   /** Makes a change fail with {@code VERSION_CONFLICT} unless the resource still has this {@code ETag}. */
   public static CallOption ifMatch(String etag) {
     return header("If-Match", etag);
+  }
+
+  /** Makes a wait, such as {@link LandingsService#waitFor}, continue while the work needs a person. */
+  public static CallOption untilFinal() {
+    return new CallOption(call -> call.untilFinal = true);
+  }
+
+  /** Ends a wait with a {@link RequestTimeoutException} after some time. The work continues. */
+  public static CallOption maxWait(Duration limit) {
+    return new CallOption(call -> call.maxWait = limit.toMillis());
   }
 
   /** Passes the headers of a successful response, such as its {@code ETag}, to a function. */

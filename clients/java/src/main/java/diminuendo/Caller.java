@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import diminuendo.model.RequestProgress;
 import diminuendo.model.TurnRequest;
 import java.io.InputStream;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Makes the calls of the generated services, and waits until their work has ended. */
 final class Caller {
@@ -13,6 +16,8 @@ final class Caller {
   private static final long PROGRESS_WAIT = 2;
   /** Shortest time between two requests that wait for the same work, in milliseconds. */
   private static final long MIN_INTERVAL = 1000;
+  /** The pause between two reads of long-running work is a tenth of the wait so far, from this time to {@code MIN_INTERVAL}. */
+  private static final long MIN_PAUSE = 100;
 
   private final Transport transport;
 
@@ -39,6 +44,26 @@ final class Caller {
       }
       call.isPatient = true;
       call.waiter.sleep(next - Waiter.now());
+    }
+  }
+
+  /** Repeats a read until its work has ended or needs a person. */
+  <T> T waitFor(Class<T> type, WorkEnds ends, Call call) {
+    var limit = new CompletableFuture<Void>().completeOnTimeout(null, call.maxWait, TimeUnit.MILLISECONDS);
+    limit.thenRun(call.waiter::cancel);
+    try {
+      long start = Waiter.now();
+      while (true) {
+        var work = readPatiently(call);
+        if (ends.areMetBy(work, call.untilFinal)) {
+          return Json.decode(work, type);
+        }
+        call.waiter.sleep(Math.min(MIN_INTERVAL, Math.max(MIN_PAUSE, (Waiter.now() - start) / 10)));
+      }
+    } catch (CancellationException error) {
+      throw limit.isDone() ? new RequestTimeoutException(call.endpoint, new DiminuendoException("The work continues.", null)) : error;
+    } finally {
+      limit.cancel(false);
     }
   }
 
@@ -71,6 +96,23 @@ final class Caller {
     } catch (DiminuendoException error) {
       var turn = error instanceof ApiException rejection ? rejection.problem().turn() : null;
       throw error.inTurn(turn == null ? sessionId : turn.sessionId(), call.headers.get(Call.IDEMPOTENCY_KEY));
+    }
+  }
+
+  /** Outlasts any rate limit, and an unreachable gateway for the client's patience. */
+  private JsonNode readPatiently(Call call) {
+    while (true) {
+      try {
+        call.isPatient = transport.hasContact;
+        return read(call).json();
+      } catch (DiminuendoException error) {
+        boolean isLimited = error instanceof ApiException own && own.status() == 429 && own.isRetryable()
+            || error instanceof UnexpectedResponseException foreign && foreign.status() == 429;
+        if (!isLimited) {
+          throw error;
+        }
+        transport.pause(call, error, Math.max(MIN_INTERVAL, error.retryAfter().toMillis()));
+      }
     }
   }
 

@@ -27,7 +27,7 @@ final class Transport {
 
   final ClientOptions options;
   /** True once the address has responded. Until then, a wrong address must fail without patience. */
-  private volatile boolean hasContact;
+  volatile boolean hasContact;
   /** True once the gateway has responded, or the client has warned that it does not. */
   private final AtomicBoolean isQuiet = new AtomicBoolean();
 

@@ -30,6 +30,7 @@ from ..._requester import (
     Request,
     ServerSentEvent,
     Versioned,
+    Wait,
 )
 from ...sync.requester import SyncRequester
 from .types import (
@@ -3683,6 +3684,36 @@ class SyncRepositoriesOperations:
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
+    def wait(
+        self,
+        *,
+        repository_id: RepositoryId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Repository]:
+        """Repeats `GET /api/v1/repositories/{repositoryId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `ready` or `failed`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/repositories/{repositoryId}",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["ready", "failed"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     def update(
         self,
         *,
@@ -5755,6 +5786,37 @@ class SyncComparisonsOperations:
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
+    def wait(
+        self,
+        *,
+        comparison_id: ComparisonId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Comparison]:
+        """Repeats `GET /api/v1/comparisons/{comparisonId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `ready`, `stopped` or `kept`.
+        A wait also ends for a person, if `needsPerson` is true.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/comparisons/{comparisonId}",
+            path_parameters={
+                "comparisonId": comparison_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["ready", "stopped", "kept"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     def read_run(
         self,
         *,
@@ -6208,6 +6270,39 @@ class SyncReviewsOperations:
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
+    def wait(
+        self,
+        *,
+        session_id: SessionId,
+        review_id: ReviewId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Review]:
+        """Repeats `GET /api/v1/sessions/{sessionId}/reviews/{reviewId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `ready`, `stopped` or `failed`.
+        A wait also ends for a person, if `state` is `waiting` or `needsPerson` is true.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/reviews/{reviewId}",
+            path_parameters={
+                "sessionId": session_id,
+                "reviewId": review_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["ready", "stopped", "failed"],
+            ["waiting"],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     def send(
         self,
         *,
@@ -6439,6 +6534,37 @@ class SyncSessionTestsOperations:
         body: SessionTestRun = answer.body
         return body
 
+    def wait(
+        self,
+        *,
+        session_id: SessionId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> SessionTestRun:
+        """Repeats `GET /api/v1/sessions/{sessionId}/tests` until the work has ended, and returns it.
+
+        The work has ended if `status` is `passed`, `failed`, `incompatible`, `timed_out`, `error` or `cancelled`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/tests",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        wait = Wait(
+            "status",
+            ["passed", "failed", "incompatible", "timed_out", "error", "cancelled"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
+        body: SessionTestRun = answer.body
+        return body
+
 
 class SyncLandingsOperations:
     def __init__(self, requester: SyncRequester) -> None:
@@ -6665,6 +6791,39 @@ class SyncLandingsOperations:
             },
         )
         answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def wait(
+        self,
+        *,
+        session_id: SessionId,
+        landing_id: LandingId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Landing]:
+        """Repeats `GET /api/v1/sessions/{sessionId}/landings/{landingId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `landed`, `ready` or `stopped`.
+        A wait also ends for a person, if `state` is `held` or `needsPerson` is true.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/landings/{landingId}",
+            path_parameters={
+                "sessionId": session_id,
+                "landingId": landing_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["landed", "ready", "stopped"],
+            ["held"],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
     def approve(
@@ -7750,7 +7909,7 @@ class SyncAgentSignInsOperations:
         agent_type: AgentType,
         method_id: Optional[str] = None,
     ) -> AgentSignIn:
-        """Starts a sign-in of an agent's program. Read the sign-in until it has a `url`, and then until it has ended. It fails after
+        """Starts a sign-in of an agent's program. Wait until it has a `url`, and then until it has ended. It fails after
         `agentSignInTimeout`, and if the agent has no sign-in. A running sign-in of the same agent on the same gateway is cancelled.
 
         `POST /api/v1/agent-sign-ins`.
@@ -7797,6 +7956,42 @@ class SyncAgentSignInsOperations:
             },
         )
         answer = self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    def wait(
+        self,
+        *,
+        sign_in_id: Uuid,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> AgentSignIn:
+        """Repeats `GET /api/v1/agent-sign-ins/{signInId}` until the work has ended, and returns it.
+
+        The work has ended if `status` is `complete`, `failed` or `cancelled`.
+        A wait also ends for a person, if `status` is `waiting`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+
+        Arguments:
+
+        - sign_in_id: ID of the sign-in.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agent-sign-ins/{signInId}",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+        )
+        wait = Wait(
+            "status",
+            ["complete", "failed", "cancelled"],
+            ["waiting"],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
         body: AgentSignIn = answer.body
         return body
 
@@ -7938,7 +8133,7 @@ class SyncAgentProgramsOperations:
         version: ProgramVersion,
         idempotency_key: Optional[str] = None,
     ) -> ProgramInstallation:
-        """Starts to install a version of a program for all tenants. List the programs until its `installation` has ended. Agents that start
+        """Starts to install a version of a program for all tenants. Responds before the installation has ended. Agents that start
         afterwards run this version, until a release of the gateway tests a newer one. Running agents keep theirs. Fails with `CONFLICT`
         while the gateway installs another version, and if `usesOwnCommand` is true.
 
@@ -7971,6 +8166,65 @@ class SyncAgentProgramsOperations:
             },
         )
         answer = self._requester.request(request)
+        body: ProgramInstallation = answer.body
+        return body
+
+    def read_installation(
+        self,
+        *,
+        program_id: str,
+    ) -> ProgramInstallation:
+        """Returns the last installation of a program. Fails with `NOT_FOUND` if no running gateway has begun one.
+
+        `GET /api/v1/agent-programs/{programId}/installation`. Requires `credential:manage`.
+
+        Arguments:
+
+        - program_id: The `id` of a listed program, for example `claude-code`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agent-programs/{programId}/installation",
+            path_parameters={
+                "programId": program_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: ProgramInstallation = answer.body
+        return body
+
+    def wait_for_installation(
+        self,
+        *,
+        program_id: str,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> ProgramInstallation:
+        """Repeats `GET /api/v1/agent-programs/{programId}/installation` until the work has ended, and returns it.
+
+        The work has ended if `state` is `complete` or `failed`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+
+        Arguments:
+
+        - program_id: The `id` of a listed program, for example `claude-code`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agent-programs/{programId}/installation",
+            path_parameters={
+                "programId": program_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["complete", "failed"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
         body: ProgramInstallation = answer.body
         return body
 
@@ -11014,6 +11268,36 @@ class SyncJobsOperations:
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
+    def wait(
+        self,
+        *,
+        job_id: JobId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Job]:
+        """Repeats `GET /api/v1/jobs/{jobId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `done`, `dead` or `cancelled`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/jobs/{jobId}",
+            path_parameters={
+                "jobId": job_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["done", "dead", "cancelled"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     def cancel(
         self,
         *,
@@ -12352,7 +12636,7 @@ class SyncPersonalSignInsOperations:
         agent_type: AgentType,
         method_id: Optional[str] = None,
     ) -> AgentSignIn:
-        """Starts a sign-in of the caller at the provider of an agent. Read it until it has a `url`, and then until it has ended. It fails after
+        """Starts a sign-in of the caller at the provider of an agent. Wait until it has a `url`, and then until it has ended. It fails after
         `agentSignInTimeout`, and if the agent has no sign-in that the gateway can store. A running sign-in of the caller on the same gateway
         is cancelled.
 
@@ -12400,6 +12684,42 @@ class SyncPersonalSignInsOperations:
             },
         )
         answer = self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    def wait(
+        self,
+        *,
+        sign_in_id: Uuid,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> AgentSignIn:
+        """Repeats `GET /api/v1/me/agent-sign-ins/{signInId}` until the work has ended, and returns it.
+
+        The work has ended if `status` is `complete`, `failed` or `cancelled`.
+        A wait also ends for a person, if `status` is `waiting`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+
+        Arguments:
+
+        - sign_in_id: ID of the sign-in.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/agent-sign-ins/{signInId}",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+        )
+        wait = Wait(
+            "status",
+            ["complete", "failed", "cancelled"],
+            ["waiting"],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
         body: AgentSignIn = answer.body
         return body
 
@@ -13519,6 +13839,36 @@ class SyncTenantsOperations:
             },
         )
         answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def wait(
+        self,
+        *,
+        tenant_id: TenantId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Tenant]:
+        """Repeats `GET /api/v1/tenants/{tenantId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `active`, `suspended`, `archived` or `purged`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/tenants/{tenantId}",
+            path_parameters={
+                "tenantId": tenant_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["active", "suspended", "archived", "purged"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
     def update(
@@ -15171,6 +15521,38 @@ class SyncAutomationRunsOperations:
         body: RecordedRun = answer.body
         return body
 
+    def wait(
+        self,
+        *,
+        run_id: AutomationRunId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> RecordedRun:
+        """Repeats `GET /api/v1/automation-runs/{runId}` until the work has ended, and returns it.
+
+        The work has ended if `status` is `succeeded`, `failed`, `cancelled`, `skipped` or `missed`.
+        A wait also ends for a person, if `status` is `waiting` or `needsPerson` is true.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/automation-runs/{runId}",
+            path_parameters={
+                "runId": run_id,
+            },
+        )
+        wait = Wait(
+            "status",
+            ["succeeded", "failed", "cancelled", "skipped", "missed"],
+            ["waiting"],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
+        body: RecordedRun = answer.body
+        return body
+
     def cancel(
         self,
         *,
@@ -15425,6 +15807,36 @@ class SyncExportsOperations:
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
+    def wait(
+        self,
+        *,
+        export_id: JobId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Export]:
+        """Repeats `GET /api/v1/exports/{exportId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `done`, `failed` or `cancelled`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/exports/{exportId}",
+            path_parameters={
+                "exportId": export_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["done", "failed", "cancelled"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     def problems(
         self,
         *,
@@ -15637,6 +16049,36 @@ class SyncImportsOperations:
             },
         )
         answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def wait(
+        self,
+        *,
+        import_id: JobId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Import]:
+        """Repeats `GET /api/v1/imports/{importId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `done`, `failed` or `cancelled`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/imports/{importId}",
+            path_parameters={
+                "importId": import_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["done", "failed", "cancelled"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
     def problems(

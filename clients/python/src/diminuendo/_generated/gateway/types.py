@@ -4720,6 +4720,8 @@ class RecordedRun(TypedDict):
     """Time for which the run was planned, or at which its cause occurred."""
     heldBy: NotRequired[RunHold]
     """Reason why the run does not start although it is the next one. Absent for other runs."""
+    needsPerson: NotRequired[bool]
+    """True if it is `running`, and its agent waits for an answer. Only present when a single run is read."""
     retryOf: NotRequired[AutomationRunId]
     """Run that this one repeats, with the same input. Absent for a first run."""
     retriedBy: NotRequired[AutomationRunId]
@@ -5224,6 +5226,8 @@ class Comparison(TypedDict):
     text: Prompt
     """Prompt that every attempt received."""
     state: ComparisonState
+    needsPerson: NotRequired[bool]
+    """True while an attempt is `waiting`."""
     round: int
     """Number of the round that the results belong to. Feedback and retesting each begin a new one."""
     repositoryId: NotRequired[RepositoryId]
@@ -7785,6 +7789,10 @@ class Landing(TypedDict):
     """Agent that reads the new code of its task and its repairs. Absent if a person has to, or with `isUnread`."""
     lacksFixCommand: NotRequired[bool]
     """True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none."""
+    needsPerson: NotRequired[bool]
+    """True if it is not held, but cannot continue without a person. Its agent or reviewer waits for an answer, its pull request for a review,
+    or an earlier task is held or not landing. `message` has the reason.
+    """
     queue: NotRequired[LandingQueue]
     """Present in reads and lists while it is queued, or has its turn to be tested and merged."""
     retryAt: NotRequired[Instant]
@@ -10210,6 +10218,8 @@ class Review(TypedDict):
     sessionId: SessionId
     """Session whose work is reviewed. Those who can see it can see the review."""
     state: ReviewState
+    needsPerson: NotRequired[bool]
+    """True if the state is `fixing`, and the author waits for an answer."""
     agentType: AgentType
     """Agent that reviews."""
     reviewerSessionId: NotRequired[SessionId]

@@ -19,6 +19,7 @@ import java.util.List;
  * <li>{@code stopped}: a user has stopped it.
  * <li>{@code kept}: a user has kept one attempt.
  * </ul> See {@link ComparisonState}.
+ * @param needsPerson True while an attempt is {@code waiting}. Optional.
  * @param round Number of the round that the results belong to. Feedback and retesting each begin a new one.
  * @param repositoryId Registered repository of the session. Optional.
  * @param testCommand Test command of this round. Without one, only changes and cost are compared. Optional.
@@ -36,6 +37,7 @@ public record Comparison(
     String name,
     String text,
     String state,
+    Boolean needsPerson,
     long round,
     String repositoryId,
     String testCommand,
@@ -54,6 +56,7 @@ public record Comparison(
     private String name;
     private String text;
     private String state;
+    private Boolean needsPerson;
     private long round;
     private String repositoryId;
     private String testCommand;
@@ -86,6 +89,8 @@ public record Comparison(
      * </ul> See {@link ComparisonState}.
      */
     public Builder state(String value) { this.state = value; return this; }
+    /** True while an attempt is {@code waiting}. Optional. */
+    public Builder needsPerson(boolean value) { this.needsPerson = value; return this; }
     /** Number of the round that the results belong to. Feedback and retesting each begin a new one. */
     public Builder round(long value) { this.round = value; return this; }
     /** Registered repository of the session. Optional. */
@@ -107,6 +112,6 @@ public record Comparison(
     /** The attempts, in the order of the request. */
     public Builder attempts(List<Attempt> value) { this.attempts = value; return this; }
 
-    public Comparison build() { return new Comparison(id, sessionId, name, text, state, round, repositoryId, testCommand, hint, keptSessionId, createdBy, createdAt, updatedAt, base, attempts); }
+    public Comparison build() { return new Comparison(id, sessionId, name, text, state, needsPerson, round, repositoryId, testCommand, hint, keptSessionId, createdBy, createdAt, updatedAt, base, attempts); }
   }
 }

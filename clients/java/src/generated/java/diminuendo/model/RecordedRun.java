@@ -29,6 +29,7 @@ import java.util.List;
  * @param cause Cause of a run: a trigger, or a user who has started it. See {@link RunCause}.
  * @param plannedAt Time for which the run was planned, or at which its cause occurred.
  * @param heldBy Reason why the run does not start although it is the next one. Absent for other runs. See {@link RunHold}. Optional.
+ * @param needsPerson True if it is {@code running}, and its agent waits for an answer. Only present when a single run is read. Optional.
  * @param retryOf Run that this one repeats, with the same input. Absent for a first run. Optional.
  * @param retriedBy Run that repeats this one. Absent if there is none. Optional.
  * @param retryable Whether {@code retry} can repeat the run. Optional.
@@ -52,6 +53,7 @@ public record RecordedRun(
     String cause,
     Instant plannedAt,
     String heldBy,
+    Boolean needsPerson,
     String retryOf,
     String retriedBy,
     Boolean retryable,
@@ -75,6 +77,7 @@ public record RecordedRun(
     private String cause;
     private Instant plannedAt;
     private String heldBy;
+    private Boolean needsPerson;
     private String retryOf;
     private String retriedBy;
     private Boolean retryable;
@@ -116,6 +119,8 @@ public record RecordedRun(
     public Builder plannedAt(Instant value) { this.plannedAt = value; return this; }
     /** Reason why the run does not start although it is the next one. Absent for other runs. See {@link RunHold}. Optional. */
     public Builder heldBy(String value) { this.heldBy = value; return this; }
+    /** True if it is {@code running}, and its agent waits for an answer. Only present when a single run is read. Optional. */
+    public Builder needsPerson(boolean value) { this.needsPerson = value; return this; }
     /** Run that this one repeats, with the same input. Absent for a first run. Optional. */
     public Builder retryOf(String value) { this.retryOf = value; return this; }
     /** Run that repeats this one. Absent if there is none. Optional. */
@@ -148,6 +153,6 @@ public record RecordedRun(
     /** Reason of the failure. Absent for other runs. Optional. */
     public Builder error(RunError value) { this.error = value; return this; }
 
-    public RecordedRun build() { return new RecordedRun(id, automationId, status, cause, plannedAt, heldBy, retryOf, retriedBy, retryable, sessionId, turnId, steps, answer, nothingToReport, rejected, github, startedAt, endedAt, cost, error); }
+    public RecordedRun build() { return new RecordedRun(id, automationId, status, cause, plannedAt, heldBy, needsPerson, retryOf, retriedBy, retryable, sessionId, turnId, steps, answer, nothingToReport, rejected, github, startedAt, endedAt, cost, error); }
   }
 }

@@ -20,6 +20,7 @@ import java.util.List;
  * <li>{@code stopped}: a user has stopped it before its findings were tested.
  * <li>{@code failed}: it has no findings, and {@code message} has the reason.
  * </ul> See {@link ReviewState}.
+ * @param needsPerson True if the state is {@code fixing}, and the author waits for an answer. Optional.
  * @param agentType Agent that reviews.
  * @param reviewerSessionId Session of the reviewer, which has {@code metadata.review} and is archived when the reviewer ends. Absent until it exists. Optional.
  * @param checkpoint Checkpoint with the reviewed files, to which the lines of the findings refer.
@@ -37,6 +38,7 @@ public record Review(
     String id,
     String sessionId,
     String state,
+    Boolean needsPerson,
     String agentType,
     String reviewerSessionId,
     String checkpoint,
@@ -55,6 +57,7 @@ public record Review(
     private String id;
     private String sessionId;
     private String state;
+    private Boolean needsPerson;
     private String agentType;
     private String reviewerSessionId;
     private String checkpoint;
@@ -88,6 +91,8 @@ public record Review(
      * </ul> See {@link ReviewState}.
      */
     public Builder state(String value) { this.state = value; return this; }
+    /** True if the state is {@code fixing}, and the author waits for an answer. Optional. */
+    public Builder needsPerson(boolean value) { this.needsPerson = value; return this; }
     /** Agent that reviews. */
     public Builder agentType(String value) { this.agentType = value; return this; }
     /** Session of the reviewer, which has {@code metadata.review} and is archived when the reviewer ends. Absent until it exists. Optional. */
@@ -113,6 +118,6 @@ public record Review(
     /** Time of the last change. */
     public Builder updatedAt(Instant value) { this.updatedAt = value; return this; }
 
-    public Review build() { return new Review(id, sessionId, state, agentType, reviewerSessionId, checkpoint, isOutdated, isAutomatic, testCommand, message, findings, usage, createdBy, createdAt, updatedAt); }
+    public Review build() { return new Review(id, sessionId, state, needsPerson, agentType, reviewerSessionId, checkpoint, isOutdated, isAutomatic, testCommand, message, findings, usage, createdBy, createdAt, updatedAt); }
   }
 }
