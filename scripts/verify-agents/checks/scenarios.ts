@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 import { AGENTS } from "../rig/agents.ts";
 import { SECOND_AGENT } from "../rig/rig.ts";
 import { completionOf, wasSent } from "../rig/scripted-session.ts";

@@ -69,7 +69,7 @@ export const COMMANDS = [
     example: "diminuendo compare show $ID --wait",
     arguments: [COMPARISON],
     options: { wait: { about: "show the progress until the results are complete" } },
-    async run({ args: [given], options, rest, gateway }) {
+    async run({ args: [given], options, rest }) {
       const comparison = await findComparison(rest, given);
       return options.wait ? followComparison(rest, comparison) : comparisonResult(comparison);
     },
@@ -171,5 +171,5 @@ async function resultOfRound(
   comparison: Comparison,
   { detach }: { detach: boolean },
 ): Promise<Result> {
-  return detach ? { json: comparison, text: comparison.id } : followComparison(clients, comparison);
+  return detach ? { json: comparison, text: comparison.id } : followComparison(clients.rest, comparison);
 }

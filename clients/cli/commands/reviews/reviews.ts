@@ -38,7 +38,7 @@ export const COMMANDS = [
       yes: { short: "y", about: "do not ask before starting; only a terminal is asked" },
       ...DETACH_OPTION,
     },
-    async run({ args: [sessionId], options, rest, gateway }) {
+    async run({ args: [sessionId], options, rest }) {
       const { agent, note: text, permissions, "max-cost": maxCost } = options;
       const chosen = {
         ...readSettings(options),
@@ -76,7 +76,7 @@ export const COMMANDS = [
     example: "diminuendo reviews show $ID 1",
     arguments: [SESSION, { name: "FINDING", isOptional: true }],
     options: { wait: { about: "show the progress until the results are complete" }, ...OF_REVIEW },
-    async run({ args: [sessionId, number], options, rest, gateway }) {
+    async run({ args: [sessionId, number], options, rest }) {
       if (options.wait && number !== "") throw new UsageError("Give either FINDING or --wait, not both.");
       const review = await findReview(rest, sessionId, options.review);
       if (number !== "") return findingResult(findFinding(review, number));
@@ -90,7 +90,7 @@ export const COMMANDS = [
     example: "diminuendo reviews send $ID 1 3",
     arguments: [SESSION, { name: "FINDING", isOptional: true, isRest: true }],
     options: { note: { value: "TEXT", about: "text before the findings in the prompt" }, ...DETACH_OPTION, ...OF_REVIEW },
-    async run({ args: [sessionId, ...given], options, rest, gateway }) {
+    async run({ args: [sessionId, ...given], options, rest }) {
       const review = await findReview(rest, sessionId, options.review);
       const numbers = given.filter(Boolean).map((text) => findFinding(review, text).number);
       const body = { ...(numbers.length > 0 && { numbers }), ...(options.note && { text: options.note }) };
@@ -116,7 +116,7 @@ export const COMMANDS = [
     example: "diminuendo reviews retest $ID",
     arguments: [SESSION],
     options: { ...DETACH_OPTION, ...OF_REVIEW },
-    async run({ args: [sessionId], options, rest, gateway }) {
+    async run({ args: [sessionId], options, rest }) {
       const { id: reviewId } = await findReview(rest, sessionId, options.review);
       return followReview(rest, (await rest.reviews.retest({ sessionId, reviewId })).body, options);
     },

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { access, constants, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { Export, Import, RestClient, TransferProblem, UploadedFile, WaitOptions } from "#sdk";
+import { GatewayError } from "#sdk/shared/errors";
 import { sizeText } from "#sdk/view/size-text";
 import { positionOf, summaryOf } from "#sdk/view/transfer-text";
 import { wrapLines, wrapMessage } from "../../../../packages/text-files/wrap-text.ts";

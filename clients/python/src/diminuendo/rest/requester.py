@@ -208,7 +208,9 @@ class RestRequester:
         try:
             async with asyncio.timeout(wait.timeout) as limit:
                 # An address that has never responded may be wrong.
-                return await wait_for_work(lambda: self.request(request), wait, lambda: self._patience if self._has_contact else 0, on_retry)
+                return await wait_for_work(
+                    lambda: self.request(request), wait, lambda: self._patience if self._has_contact else 0, on_retry
+                )
         except TimeoutError:
             if limit.expired():
                 raise RequestTimeoutError(f"The work of {request.name} has not ended within {wait.timeout:g} s. It continues.") from None
