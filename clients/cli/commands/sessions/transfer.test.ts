@@ -8,7 +8,7 @@ import { COMMANDS } from "./transfer.ts";
 /** Runs `export` against a gateway whose job ends with these fields, and whose download is damaged. */
 async function exportTo(folder: string, ended: object, deleteFile = vi.fn()) {
   const rest = {
-    exports: { create: async () => ({ body: { id: "e", ...ended } }), problems: () => [] },
+    exports: { create: async () => ({ body: { id: "e" } }), wait: async () => ({ body: { id: "e", ...ended } }), problems: () => [] },
     files: { content: async () => ({ body: new Response("wrong") }), delete: deleteFile },
   };
   return COMMANDS.find(({ name }) => name === "export")?.run?.({ args: [join(folder, "tenant.zip")], options: {}, rest } as never);
