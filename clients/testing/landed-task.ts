@@ -15,7 +15,7 @@ export async function expectTasksToLand(
   programs: readonly ((args: string[]) => Promise<string>)[],
 ): Promise<void> {
   const land = async (program: (typeof programs)[number]) => {
-    const folder = await createRepository({ "test.sh": "true\n" });
+    const folder = await createRepository({ "tests/all.sh": "true\n" });
     const output = await program(["author", folder, "Write a file"]);
     expect([output, await git(folder, "show", "HEAD:work.txt")]).toEqual([`landed ${await git(folder, "rev-parse", "HEAD")}\n`, "Work"]);
   };

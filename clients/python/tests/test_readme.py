@@ -58,7 +58,7 @@ def task_in(folder: Path) -> list[str]:
     """Creates a repository, and returns the arguments of the example that lands a task."""
     folder.mkdir()
     commit = "git -c user.name=t -c user.email=t@example.com -c commit.gpgsign=false commit -qm Begin"
-    subprocess.run(["sh", "-ec", f"echo true > test.sh; git init -qb main; git add .; {commit}"], cwd=folder, check=True)
+    subprocess.run(["sh", "-ec", f"mkdir tests; echo true > tests/all.sh; git init -qb main; git add .; {commit}"], cwd=folder, check=True)
     return ["author", str(folder), "Write a file"]
 
 
