@@ -170,6 +170,7 @@ interface AgentPrograms {
   } | Problem;
 
   /** Returns the last installation of a program. Fails with `NOT_FOUND` if no running gateway has begun one. */
+  @summary("Returns the last installation")
   @get
   @route("/{programId}/installation")
   @permission(Permission.credentialManage)
