@@ -374,7 +374,7 @@ export const POSTGRES_EXCEPTIONS: readonly Exception[] = [
 /** Statements of registries and of the platform that PostgreSQL rejects, or for which it reads more than SQLite. */
 export const SHARED_EXCEPTIONS: readonly Exception[] = [
   {
-    reason: "Compares one short column of a tenant's landings. See `LANDING_JOB_COLUMN` for the lack of an index.",
+    reason: "Compares one short column of a tenant's landings. See `OVERRIDES` in the schema of a cluster for the lack of an index.",
     statements: ["server/repositories/landings/landing-store.ts: job = ?"],
   },
   {
@@ -409,7 +409,7 @@ export const SCHEMA_DIFFERENCES: readonly string[] = [
   ...["credit_ledger index credit_ledger_held: only in SQLite", "files index files_counted: only in SQLite"],
   // Finds the jobs of a gateway that is gone.
   "jobs index jobs_taken: only in PostgreSQL",
-  // See `LANDING_JOB_COLUMN`.
+  // See `OVERRIDES` in the schema of a cluster.
   "landings index landings_by_job: only in SQLite",
   // The unique index is on a hash.
   ...["repositories index repositories_by_location: only in PostgreSQL", "repositories unique location: only in SQLite"],

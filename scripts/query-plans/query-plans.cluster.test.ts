@@ -1,5 +1,7 @@
 import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
+import { fromSqlite } from "../../server/cluster/database/tables/from-sqlite.ts";
+import { SCOPE_SETTING } from "../../server/cluster/database/tables/scopes.ts";
 import { toPostgres } from "../../server/cluster/registries/dialect.ts";
 import { selectTenantsWhere } from "../../server/cluster/registries/tenants-where.ts";
 import { clusterOf } from "../../server/cluster/testing/on-postgres.ts";
@@ -75,4 +77,25 @@ test("both engines have the same tables, columns, defaults, keys, indexes and tr
   expect(await schemaDifferences([registry, platform], client)).toEqual(SCHEMA_DIFFERENCES.toSorted());
   registry.exec("ALTER TABLE objects ADD COLUMN owner TEXT");
   expect(await schemaDifferences([registry], client)).toContain("objects column 3 owner TEXT: only in SQLite");
+});
+
+test("a derived migration gives PostgreSQL the tables of SQLite, with separate rows, keys and numbers for each tenant", async () => {
+  const { registry, platform, client } = await openEngines();
+  const sql = `
+    CREATE TABLE samples (number INTEGER PRIMARY KEY, id TEXT NOT NULL UNIQUE, text TEXT DEFAULT 'a;b', score REAL) STRICT;
+    CREATE UNIQUE INDEX samples_by_score ON samples (score) WHERE score IS NOT NULL;
+    CREATE TABLE sample_parts (
+      position INTEGER PRIMARY KEY, sample_id TEXT, FOREIGN KEY (sample_id) REFERENCES samples (id) ON DELETE CASCADE
+    ) STRICT, WITHOUT ROWID;
+    ALTER TABLE sessions ADD COLUMN samples INTEGER NOT NULL DEFAULT 0;`;
+  registry.exec(sql);
+  await client.query(fromSqlite({ database: "registry", version: 1, sql }));
+  expect(await schemaDifferences([registry, platform], client)).toEqual(SCHEMA_DIFFERENCES.toSorted());
+  for (const tenant of ["acme", "globex"]) {
+    await client.query("SELECT set_config($1, $2, false)", [SCOPE_SETTING, tenant]);
+    await client.query("INSERT INTO samples (id, score) VALUES ('a', 0.5)");
+    expect((await client.query("SELECT number::integer, tenant_id FROM registry_samples")).rows).toEqual([
+      { number: 1, tenant_id: tenant },
+    ]);
+  }
 });

@@ -116,3 +116,7 @@ test.each([
   const schemas = [registrySchema()];
   expect(ownershipProblems(findStatements(code), code, () => schemas)).toEqual(problems.map((part) => expect.stringContaining(part)));
 });
+
+test("each new migration of a registry can be derived for PostgreSQL, or has an override", async () => {
+  await expect(import("../../server/cluster/database/schema.ts")).resolves.toHaveProperty("MIGRATIONS");
+});

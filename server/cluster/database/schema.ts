@@ -1,6 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { Logger } from "../../core/observability/logger.ts";
+import type { Migration } from "../../core/storage/schema/schema.ts";
+import { DECLARED_MIGRATIONS } from "../../features/migrations.ts";
+import { GITHUB_SESSIONS as GITHUB_SESSIONS_OF_REGISTRY } from "../../repositories/github-sessions-migration.ts";
+import { LANDING_JOB_COLUMN } from "../../repositories/landings/landings-migration.ts";
+import { IMPORT_TIME_COLUMN } from "../../sessions/import-time-migration.ts";
 import type { Database, Query } from "./database.ts";
 import { excludeOlderGateways } from "./older-gateways.ts";
 import { CHANGES_AS_NOTIFICATIONS, COMMIT_FUNCTIONS, COMMIT_TABLES } from "./tables/commits.ts";
@@ -10,10 +15,11 @@ import { CORE_TABLES, LINEAGE_COLUMN } from "./tables/core.ts";
 import { COUNTER_TABLES } from "./tables/counters.ts";
 import { BUCKET_COLUMN } from "./tables/file-store.ts";
 import { firstStatistics } from "./tables/first-statistics.ts";
+import { fromSqlite, stepsSince } from "./tables/from-sqlite.ts";
 import { GITHUB_SESSIONS } from "./tables/github-sessions.ts";
-import { IMPORT_TIME_COLUMN } from "./tables/import-time.ts";
+import { IMPORT_TIMES } from "./tables/import-time.ts";
 import { KEY_FILE_TABLE } from "./tables/key-files.ts";
-import { LANDING_JOB_COLUMN, LANDING_TABLES, TEST_RESULT_TABLE } from "./tables/landings.ts";
+import { LANDING_TABLES } from "./tables/landings.ts";
 import { MIRROR_TABLES } from "./tables/mirrors.ts";
 import { NAME_INDEX_TABLES } from "./tables/name-index.ts";
 import { PERMISSION_RULE_TABLE } from "./tables/permission-rules.ts";
@@ -22,15 +28,7 @@ import { PLATFORM_TABLES } from "./tables/platform.ts";
 import { QUOTA_TABLES } from "./tables/quota.ts";
 import { REGISTRY_TABLES } from "./tables/registries.ts";
 import { REGISTRY_TRIGGERS } from "./tables/registry-triggers.ts";
-import {
-  BRANCH_PATTERN_COLUMN,
-  FIX_COMMAND_COLUMN,
-  PROJECT_COLUMN,
-  REPOSITORY_SETUP_COLUMNS,
-  TRUST_COLUMNS,
-  UNNEEDED_FILTERS_COLUMN,
-  WORKER_LABELS_COLUMN,
-} from "./tables/repository-setup.ts";
+import { BRANCH_PATTERN_COLUMN, REPOSITORY_SETUP_COLUMNS, TRUST_COLUMNS, WORKER_LABELS_COLUMN } from "./tables/repository-setup.ts";
 import { ROOM_TABLES, VISITOR_USE_COLUMN } from "./tables/rooms.ts";
 import { SEARCH_TABLES } from "./tables/search.ts";
 import { SESSION_FILE_TABLES } from "./tables/session-files.ts";
@@ -38,9 +36,19 @@ import { SQLITE_FUNCTIONS } from "./tables/sqlite-functions.ts";
 import { STATUS_TABLES } from "./tables/status.ts";
 import { UPLOAD_PIECE_TABLE } from "./tables/upload-pieces.ts";
 
+/** The SQL for those migrations of a registry that `fromSqlite` cannot derive. */
+const OVERRIDES = new Map<Migration, string>([
+  [IMPORT_TIME_COLUMN, IMPORT_TIMES],
+  [GITHUB_SESSIONS_OF_REGISTRY, ""],
+  // Without the index, because creating one would reset the first statistics of an empty table.
+  [LANDING_JOB_COLUMN, fromSqlite({ ...LANDING_JOB_COLUMN, sql: "ALTER TABLE landings ADD COLUMN job TEXT;" })],
+]);
+
 /**
  * Migrations of the database in PostgreSQL. Never change a released one. Gateways of the version before must work with each, because
  * they are replaced one by one, unless it is in `NOT_ROLLING`.
+ *
+ * Each new version of a registry adds a step. Insert any other step at its index, so that it keeps its place when more follow.
  */
 export const MIGRATIONS: readonly string[] = [
   [CORE_TABLES, CONFIGURATION_TABLES, ROOM_TABLES].join("\n"),
@@ -67,10 +75,10 @@ export const MIGRATIONS: readonly string[] = [
     "\n",
   ),
   [TRUST_COLUMNS, STATUS_TABLES, LANDING_TABLES].join("\n"),
-  [IMPORT_TIME_COLUMN, PROJECT_COLUMN, UNNEEDED_FILTERS_COLUMN, FIX_COMMAND_COLUMN, TEST_RESULT_TABLE, LANDING_JOB_COLUMN].join("\n"),
+  ...stepsSince(34, DECLARED_MIGRATIONS, OVERRIDES),
+]
   // A step of its own, because gateways that write sessions without a `source` must reject the database.
-  GITHUB_SESSIONS,
-];
+  .toSpliced(15, 0, GITHUB_SESSIONS);
 
 /** The migrations for which all gateways have to stop. */
 const NOT_ROLLING = [GITHUB_SESSIONS];

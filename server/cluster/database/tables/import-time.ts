@@ -1,7 +1,7 @@
 import { ALL_SCOPES, SCOPE, SCOPE_SETTING, tenantView } from "./scopes.ts";
 
 /** The time at which a session was imported, as in a registry. */
-export const IMPORT_TIME_COLUMN = `
+export const IMPORT_TIMES = `
   ALTER TABLE registry_sessions ADD imported_at bigint;
   ${tenantView("sessions")}
   DO $$

@@ -28,20 +28,3 @@ export const LANDING_TABLES = `${TABLES}
   ${firstStatistics("relname IN ('registry_landings', 'registry_session_tests')")}
   ALTER TABLE registry_landings ADD ${OF_SESSION};
   ALTER TABLE registry_session_tests ADD ${OF_SESSION};`;
-
-/** The job of a landing. It has no index here, because creating one would reset the first statistics of an empty table. */
-export const LANDING_JOB_COLUMN = inByteOrder(`
-  ALTER TABLE registry_landings ADD job text;
-  ${tenantView("landings")}`);
-
-/** The test results that landings remember, as in a registry. */
-export const TEST_RESULT_TABLE = `${inByteOrder(`
-  CREATE TABLE registry_test_results (
-    repository_id text, conditions text, tree text, session_id text NOT NULL, failures bigint NOT NULL, ended_at bigint NOT NULL,
-    duration bigint NOT NULL, document text NOT NULL, ${TENANT},
-    PRIMARY KEY (tenant_id, repository_id, conditions, tree)
-  );
-  CREATE INDEX test_results_by_session ON registry_test_results (tenant_id, session_id);
-  ${scopedToTenant("test_results")}`)}
-  ${firstStatistics("relname = 'registry_test_results'")}
-  ALTER TABLE registry_test_results ADD ${OF_SESSION};`;

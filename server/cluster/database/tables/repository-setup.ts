@@ -21,18 +21,3 @@ export const TRUST_COLUMNS = inByteOrder(`
   ${tenantView("repositories")}
   ALTER TABLE registry_sessions ADD authorship text;
   ${tenantView("sessions")}`);
-
-/** Column for the project to which the consent for a repository belongs. */
-export const PROJECT_COLUMN = inByteOrder(`
-  ALTER TABLE registry_repositories ADD project text;
-  ${tenantView("repositories")}`);
-
-/** Column for the filters of git that the files of a repository do not need. */
-export const UNNEEDED_FILTERS_COLUMN = inByteOrder(`
-  ALTER TABLE registry_repositories ADD unneeded_filters text;
-  ${tenantView("repositories")}`);
-
-/** Column for the command that updates lock files, formats code and runs generators. */
-export const FIX_COMMAND_COLUMN = inByteOrder(`
-  ALTER TABLE registry_repositories ADD fix_command text;
-  ${tenantView("repositories")}`);

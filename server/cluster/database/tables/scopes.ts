@@ -37,7 +37,7 @@ export function scopedToTenant(name: string, numbered?: string): string {
     ${numbered === undefined ? "" : numbering}`;
 }
 
-/** Creates the view of `scopedToTenant`, or gives it the new columns of its table. @public for later migrations */
+/** Creates the view of `scopedToTenant`, or gives it the new columns of its table. */
 export function tenantView(name: string): string {
   return `CREATE OR REPLACE VIEW ${name} WITH (security_invoker) AS SELECT * FROM registry_${name} WHERE tenant_id = (SELECT ${SCOPE});`;
 }
