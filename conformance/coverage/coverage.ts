@@ -13,7 +13,8 @@ const TABLE_HEAD = `<!-- Written by \`npm run conformance:coverage\`. Do not edi
 # Coverage of the spec by traces
 
 Each row names the first trace that exercises an item. The build fails for an item without a trace, unless
-\`coverage-exceptions.json\` gives a reason. Limits and close codes are optional.
+\`coverage-exceptions.json\` gives a reason. Limits, close codes and the gateway's messages, events and
+endpoints are optional.
 `;
 
 /** An item of the spec with the traces that exercise it. */

@@ -15,6 +15,10 @@ export interface Item {
   isNeeded: boolean;
 }
 
+const OPTIONAL: readonly Kind[] = ["limit", "close code"];
+/** Items of the gateway whose tests are derived from the spec. Only their rules need traces. */
+const WITH_DERIVED_TESTS: readonly Kind[] = ["message", "event", "endpoint"];
+
 /** Access table that lists the methods of the Agent Client Protocol. */
 const ACP_TABLE = "AcpMethod";
 
@@ -47,7 +51,8 @@ export function nameIn(protocol: ProtocolModel, kind: Kind, name: string): strin
 }
 
 function itemOf(protocol: ProtocolModel, kind: Kind, name: string): Item {
-  return { protocol: protocol.name, kind, name: nameIn(protocol, kind, name), isNeeded: kind !== "limit" && kind !== "close code" };
+  const isOptional = OPTIONAL.includes(kind) || (protocol.name === "gateway" && WITH_DERIVED_TESTS.includes(kind));
+  return { protocol: protocol.name, kind, name: nameIn(protocol, kind, name), isNeeded: !isOptional };
 }
 
 function itemNames(protocol: ProtocolModel, kind: Kind): string[] {

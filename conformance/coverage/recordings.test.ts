@@ -23,9 +23,6 @@ const withServices = globSync("services/*.ndjson", { cwd: RECORDINGS }).map((id)
   const [header, ...exchanges] = lines.map((line) => JSON.parse(line));
   return { id, header, exchanges };
 });
-const calledWithServices = new Set(
-  withServices.flatMap(({ exchanges }) => exchanges.map(({ request }) => findOperation(spec.gateway, request.method, request.path))),
-);
 
 test("each message of the core and each method of Concordance has a recording", () => {
   const messages = Object.keys(CORE_MESSAGES).map((name) => itemKey({ protocol: "gateway", kind: "message", name }));
@@ -33,16 +30,13 @@ test("each message of the core and each method of Concordance has a recording", 
   expect([...messages, ...methods].filter((key) => !recorded.has(key))).toEqual([]);
 });
 
-test("each REST resource is read and changed in a recording, if it has such endpoints", () => {
-  const missing = [spec.gateway, spec.concordance].flatMap((protocol) => {
-    const isRecorded = (operation: OperationModel) =>
-      calledWithServices.has(operation) ||
-      recorded.has(itemKey({ protocol: protocol.name, kind: "endpoint", name: nameIn(protocol, "endpoint", endpointName(operation)) }));
-    const groups = Map.groupBy(protocol.operations, ({ resource, method }) => `${resource} ${method === "GET"}`);
-    return [...groups.values()].flatMap((group) => (group.some(isRecorded) ? [] : group.map(({ resource }) => resource)));
-  });
-  const hint = "Add calls to scripts/record-traces/rest-flows.yaml, and record that flow with npm run conformance:record.";
-  expect([...new Set(missing)].sort(), hint).toEqual([]);
+test("each resource of Concordance is read and changed in a recording, if it has such endpoints", () => {
+  const isRecorded = (operation: OperationModel) =>
+    recorded.has(
+      itemKey({ protocol: "concordance", kind: "endpoint", name: nameIn(spec.concordance, "endpoint", endpointName(operation)) }),
+    );
+  const groups = Map.groupBy(spec.concordance.operations, ({ resource, method }) => `${resource} ${method === "GET"}`);
+  expect([...groups].filter(([, group]) => !group.some(isRecorded)).map(([name]) => name)).toEqual([]);
 });
 
 test.each(withServices)("$id names its service, and its requests and responses match the spec", ({ header, exchanges }) => {

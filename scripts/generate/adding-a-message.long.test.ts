@@ -26,11 +26,6 @@ const METHOD = `
     return { sessionId, path: ending, entries: [] };
   }
 `;
-const TRACE = [
-  { trace: "Files are counted.", covers: ["WS-LIST-FILES-1"] },
-  { on: "a", open: { path: "/ws" } },
-  { on: "a", send: { type: "count_files", sessionId: "1" } },
-];
 
 /** The methods that the compiler misses, by the class that should have them. */
 function missingMethods(output: string): string[] {
@@ -38,7 +33,7 @@ function missingMethods(output: string): string[] {
   return [...new Set(found)];
 }
 
-test("adding a message: after generating, the compiler names the one missing method, and the coverage check the missing trace", async () => {
+test("adding a message: after generating, the compiler names the one missing method, and no trace is required", async () => {
   await using copy = await RepositoryCopy.make("server", "packages", "conformance");
   await writeFile(
     copy.path("tsconfig.json"),
@@ -61,10 +56,7 @@ test("adding a message: after generating, the compiler names the one missing met
   await writeFile(copy.path(SERVICE), service.replace(/(export class FilesService [^{]*\{\n)/, `$1${METHOD}`));
   expect(await copy.types()).toEqual({ code: 0, output: "" });
 
-  const coverage = () => copy.run("conformance/coverage/main.ts");
-  expect(await coverage()).toEqual({ code: 1, output: expect.stringContaining("No trace exercises the message count_files.") });
-  await writeFile(copy.path("conformance/traces/gateway/files/count.ndjson"), TRACE.map((line) => `${JSON.stringify(line)}\n`).join(""));
-  expect(await coverage()).toMatchObject({ code: 0 });
+  expect(await copy.run("conformance/coverage/main.ts")).toMatchObject({ code: 0 });
 
   // The compiler also names the endpoints of a module that is not listed.
   const modules = await readFile(copy.path(MODULES), "utf8");
