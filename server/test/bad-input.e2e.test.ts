@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { LIMITS } from "../../generated/gateway/limits.ts";
 import { PERMISSIONS_OF } from "../../generated/gateway/permissions.ts";
 import type { ErrorCode } from "../../generated/gateway/types.ts";
+import { exampleObject } from "../../spec/test/example-files.ts";
 import { definition, GATEWAY } from "../../spec/test/gateway-model.ts";
 import { brokenValues } from "./fixtures/broken-values.ts";
 import { diskState, settle } from "./fixtures/disk-state.ts";
@@ -15,12 +16,10 @@ type Message = Record<string, unknown>;
 
 /** Messages that one connection sends in these tests: well below the rate limit. */
 const PER_CONNECTION = LIMITS.messagesPerWindow - 10;
-const SESSION = randomUUID();
 
-/** A valid value of every field of every message, beside `type`. */
-const VALID: Readonly<Record<string, Message>> = {
+/** Values that replace those of the spec's full examples, or that these lack. */
+const OWN_VALUES: Readonly<Record<string, Message>> = {
   authenticate: { token: "acme~ada" },
-  list_sessions: { includeArchived: true, projectId: randomUUID(), query: "name", cwd: "/somewhere", limit: 10, cursor: "W10" },
   create_session: {
     agentType: "echo",
     visibility: "tenant",
@@ -35,55 +34,19 @@ const VALID: Readonly<Record<string, Message>> = {
     mcpServers: { tickets: { url: "https://tickets.example.com/mcp" } },
     mcpServerNames: ["docs"],
   },
-  rename_session: { sessionId: SESSION, name: "A name" },
-  archive_session: { sessionId: SESSION },
-  unarchive_session: { sessionId: SESSION },
-  delete_session: { sessionId: SESSION },
-  join_session: { sessionId: SESSION, afterSeq: 0, epoch: "an-epoch" },
-  leave_session: { sessionId: SESSION },
-  run_turn: {
-    sessionId: SESSION,
-    text: "go",
-    clientTurnId: "mine",
-    whenBusy: "queue",
-    whenLimited: "fail",
-    writtenBy: "gateway",
-    attachments: [{ name: "a.txt", mimeType: "text/plain", data: "QQ==" }],
-  },
-  stop_turn: { sessionId: SESSION },
-  steer: { sessionId: SESSION, content: "left" },
-  answer_question: { sessionId: SESSION, requestId: "request", answers: { a: 1 }, optionId: "yes", dismissed: false },
-  get_history: { sessionId: SESSION, beforeSeq: 1, limit: 10 },
-  get_events: { sessionId: SESSION, afterSeq: 0, limit: 10 },
-  ping: { ts: 1.5 },
-  list_files: { sessionId: SESSION, path: "a", depth: 1 },
-  read_file: { sessionId: SESSION, path: "a" },
-  file_history: { sessionId: SESSION, path: "a" },
-  file_at_iteration: { sessionId: SESSION, path: "a", iteration: 1 },
-  restore_file: { sessionId: SESSION, path: "a", iteration: 1 },
-  start_conversation: {
-    sessionId: SESSION,
-    agentType: "nobody",
-    summary: "So far",
-    settings: { modeId: "ask", options: { model: "large" } },
-  },
-  rewind_session: { sessionId: SESSION, turnId: randomUUID(), confirm: true },
-  manage_members: { action: "list", userId: "bob", role: "viewer", customRole: "reviewer" },
-  watch_sessions: { recent: 10 },
-  unwatch_sessions: {},
-  join_room: { roomId: "lobby", afterSeq: 0, epoch: "an-epoch", events: ["message"] },
-  leave_room: { roomId: "lobby" },
-  subscribe_room: { roomId: "lobby", events: ["message"] },
-  trigger: { roomId: "lobby", event: "message", data: "a", meta: { a: 1 }, clientEventId: "mine" },
-  change_queued_turn: { sessionId: SESSION, turnId: randomUUID(), text: "go", position: 1 },
-  withdraw_turn: { sessionId: SESSION, turnId: randomUUID() },
-  attach_process: { sessionId: SESSION, processId: randomUUID() },
-  detach_process: { sessionId: SESSION, processId: randomUUID() },
-  write_process: { sessionId: SESSION, processId: randomUUID(), data: "a" },
-  resize_process: { sessionId: SESSION, processId: randomUUID(), columns: 80, rows: 24 },
-  set_mode: { sessionId: SESSION, modeId: "auto" },
-  set_option: { sessionId: SESSION, optionId: "model", value: "large" },
+  join_session: { afterSeq: 0 },
+  run_turn: { attachments: [{ name: "a.txt", mimeType: "text/plain", data: "QQ==" }] },
+  start_conversation: { agentType: "nobody", settings: { modeId: "ask", options: { model: "large" } } },
+  manage_members: { action: "list" },
 };
+
+/** A valid value of every field of every message, beside `type` and `ref`. */
+const VALID: Readonly<Record<string, Message>> = Object.fromEntries(
+  GATEWAY.messages.map(({ type, model }) => {
+    const { type: _type, ref: _ref, ...fields } = exampleObject(model, "valid-full");
+    return [type, { ...fields, ...OWN_VALUES[type] }];
+  }),
+);
 
 /** A message that breaks one rule, and the field that `details` must name. */
 interface Broken {
@@ -137,7 +100,6 @@ test("a valid value is written down for every field of every message", () => {
     Object.keys(definition(model).properties ?? {}).filter((name) => name !== "type" && name !== "ref" && !(name in (VALID[type] ?? {}))),
   );
   expect(missing).toEqual([]);
-  expect(GATEWAY.messages).toHaveLength(Object.keys(VALID).length);
 });
 
 test("whatever breaks a rule of a message gets one error that names the field, and changes nothing", async () => {
