@@ -3,6 +3,7 @@ import "@typespec/openapi";
 import "@typespec/json-schema";
 import "@diminuendo/typespec-protocol";
 
+// `npm run generate` adds new files to this list, and keeps its order.
 import "./common/scalars.tsp";
 import "./common/errors.tsp";
 import "./common/limits.tsp";

@@ -31,13 +31,23 @@ var unions = map[reflect.Type][]variant{
 		{"type", "terminal", (*TerminalBlock)(nil)},
 	},
 	reflect.TypeFor[DurableEvent](): {
-		{"type", "session_state", (*SessionState)(nil)},
+		{"type", "question_requested", (*QuestionRequested)(nil)},
+		{"type", "permission_requested", (*PermissionRequested)(nil)},
+		{"type", "plan.updated", (*PlanUpdated)(nil)},
 		{"type", "turn_started", (*TurnStarted)(nil)},
+		{"type", "turn_stopped", (*TurnStopped)(nil)},
+		{"type", "steered", (*Steered)(nil)},
+		{"type", "question_answered", (*QuestionAnswered)(nil)},
+		{"type", "approval_resolved", (*ApprovalResolved)(nil)},
+		{"type", "file_restored", (*FileRestored)(nil)},
+		{"type", "session_rewound", (*SessionRewound)(nil)},
+		{"type", "conversation.started", (*ConversationStarted)(nil)},
+		{"type", "session_state", (*SessionState)(nil)},
+		{"type", "queue.updated", (*QueueUpdated)(nil)},
+		{"type", "settings.updated", (*SettingsUpdated)(nil)},
 		{"type", "text_delta", (*TextDelta)(nil)},
 		{"type", "turn_complete", (*TurnComplete)(nil)},
-		{"type", "turn_stopped", (*TurnStopped)(nil)},
 		{"type", "turn_error", (*TurnError)(nil)},
-		{"type", "steered", (*Steered)(nil)},
 		{"type", "thinking.start", (*ThinkingStart)(nil)},
 		{"type", "thinking.progress", (*ThinkingProgress)(nil)},
 		{"type", "thinking.complete", (*ThinkingComplete)(nil)},
@@ -47,33 +57,16 @@ var unions = map[reflect.Type][]variant{
 		{"type", "tool_call_update", (*ToolCallUpdate)(nil)},
 		{"type", "tool_result", (*ToolResult)(nil)},
 		{"type", "tool_error", (*ToolError)(nil)},
-		{"type", "question_requested", (*QuestionRequested)(nil)},
-		{"type", "permission_requested", (*PermissionRequested)(nil)},
-		{"type", "question_answered", (*QuestionAnswered)(nil)},
-		{"type", "approval_resolved", (*ApprovalResolved)(nil)},
 		{"type", "terminal.stream", (*TerminalStream)(nil)},
 		{"type", "terminal.complete", (*TerminalComplete)(nil)},
 		{"type", "sandbox.provisioning", (*SandboxProvisioning)(nil)},
 		{"type", "sandbox.init", (*SandboxInit)(nil)},
 		{"type", "sandbox.removed", (*SandboxRemoved)(nil)},
-		{"type", "sandbox.limit_exceeded", (*SandboxLimitExceeded)(nil)},
-		{"type", "plan.updated", (*PlanUpdated)(nil)},
 		{"type", "commands.updated", (*CommandsUpdated)(nil)},
-		{"type", "settings.updated", (*SettingsUpdated)(nil)},
 		{"type", "usage.updated", (*UsageUpdated)(nil)},
 		{"type", "file_changed", (*FileChanged)(nil)},
-		{"type", "agent.starting", (*AgentStarting)(nil)},
-		{"type", "agent.retrying", (*AgentRetrying)(nil)},
-		{"type", "queue.updated", (*QueueUpdated)(nil)},
-		{"type", "files_skipped", (*FilesSkipped)(nil)},
-		{"type", "subagent.text", (*SubagentText)(nil)},
-		{"type", "agent.notice", (*AgentNotice)(nil)},
-		{"type", "context.restored", (*ContextRestored)(nil)},
-		{"type", "mcp_server.failed", (*MCPServerFailed)(nil)},
-		{"type", "file_restored", (*FileRestored)(nil)},
 		{"type", "file_saved", (*FileSaved)(nil)},
-		{"type", "session_rewound", (*SessionRewound)(nil)},
-		{"type", "conversation.started", (*ConversationStarted)(nil)},
+		{"type", "files_skipped", (*FilesSkipped)(nil)},
 		{"type", "checkpoint.created", (*CheckpointCreated)(nil)},
 		{"type", "checkpoint.failed", (*CheckpointFailed)(nil)},
 		{"type", "files_lost", (*FilesLost)(nil)},
@@ -82,16 +75,23 @@ var unions = map[reflect.Type][]variant{
 		{"type", "changes.discarded", (*ChangesDiscarded)(nil)},
 		{"type", "changes.restored", (*ChangesRestored)(nil)},
 		{"type", "commit.created", (*CommitCreated)(nil)},
-		{"type", "commit.delivered", (*CommitDelivered)(nil)},
 		{"type", "branch.updated", (*BranchUpdated)(nil)},
+		{"type", "commit.delivered", (*CommitDelivered)(nil)},
 		{"type", "pull_request.updated", (*PullRequestUpdated)(nil)},
+		{"type", "process.started", (*ProcessStarted)(nil)},
+		{"type", "process.output", (*ProcessOutput)(nil)},
+		{"type", "process.exited", (*ProcessExited)(nil)},
+		{"type", "agent.notice", (*AgentNotice)(nil)},
+		{"type", "agent.retrying", (*AgentRetrying)(nil)},
+		{"type", "agent.starting", (*AgentStarting)(nil)},
+		{"type", "context.restored", (*ContextRestored)(nil)},
+		{"type", "subagent.text", (*SubagentText)(nil)},
+		{"type", "sandbox.limit_exceeded", (*SandboxLimitExceeded)(nil)},
+		{"type", "mcp_server.failed", (*MCPServerFailed)(nil)},
 		{"type", "comparison.updated", (*ComparisonUpdated)(nil)},
 		{"type", "review.updated", (*ReviewUpdated)(nil)},
 		{"type", "tests.updated", (*TestsUpdated)(nil)},
 		{"type", "landing.updated", (*LandingUpdated)(nil)},
-		{"type", "process.started", (*ProcessStarted)(nil)},
-		{"type", "process.output", (*ProcessOutput)(nil)},
-		{"type", "process.exited", (*ProcessExited)(nil)},
 	},
 	reflect.TypeFor[PendingRequest](): {
 		{"type", "question_requested", (*QuestionRequested)(nil)},
@@ -99,13 +99,23 @@ var unions = map[reflect.Type][]variant{
 	},
 	reflect.TypeFor[SessionStreamEvent](): {
 		{"type", "state_snapshot", (*StateSnapshot)(nil)},
-		{"type", "session_state", (*SessionState)(nil)},
+		{"type", "question_requested", (*QuestionRequested)(nil)},
+		{"type", "permission_requested", (*PermissionRequested)(nil)},
+		{"type", "plan.updated", (*PlanUpdated)(nil)},
 		{"type", "turn_started", (*TurnStarted)(nil)},
+		{"type", "turn_stopped", (*TurnStopped)(nil)},
+		{"type", "steered", (*Steered)(nil)},
+		{"type", "question_answered", (*QuestionAnswered)(nil)},
+		{"type", "approval_resolved", (*ApprovalResolved)(nil)},
+		{"type", "file_restored", (*FileRestored)(nil)},
+		{"type", "session_rewound", (*SessionRewound)(nil)},
+		{"type", "conversation.started", (*ConversationStarted)(nil)},
+		{"type", "session_state", (*SessionState)(nil)},
+		{"type", "queue.updated", (*QueueUpdated)(nil)},
+		{"type", "settings.updated", (*SettingsUpdated)(nil)},
 		{"type", "text_delta", (*TextDelta)(nil)},
 		{"type", "turn_complete", (*TurnComplete)(nil)},
-		{"type", "turn_stopped", (*TurnStopped)(nil)},
 		{"type", "turn_error", (*TurnError)(nil)},
-		{"type", "steered", (*Steered)(nil)},
 		{"type", "thinking.start", (*ThinkingStart)(nil)},
 		{"type", "thinking.progress", (*ThinkingProgress)(nil)},
 		{"type", "thinking.complete", (*ThinkingComplete)(nil)},
@@ -115,33 +125,16 @@ var unions = map[reflect.Type][]variant{
 		{"type", "tool_call_update", (*ToolCallUpdate)(nil)},
 		{"type", "tool_result", (*ToolResult)(nil)},
 		{"type", "tool_error", (*ToolError)(nil)},
-		{"type", "question_requested", (*QuestionRequested)(nil)},
-		{"type", "permission_requested", (*PermissionRequested)(nil)},
-		{"type", "question_answered", (*QuestionAnswered)(nil)},
-		{"type", "approval_resolved", (*ApprovalResolved)(nil)},
 		{"type", "terminal.stream", (*TerminalStream)(nil)},
 		{"type", "terminal.complete", (*TerminalComplete)(nil)},
 		{"type", "sandbox.provisioning", (*SandboxProvisioning)(nil)},
 		{"type", "sandbox.init", (*SandboxInit)(nil)},
 		{"type", "sandbox.removed", (*SandboxRemoved)(nil)},
-		{"type", "sandbox.limit_exceeded", (*SandboxLimitExceeded)(nil)},
-		{"type", "plan.updated", (*PlanUpdated)(nil)},
 		{"type", "commands.updated", (*CommandsUpdated)(nil)},
-		{"type", "settings.updated", (*SettingsUpdated)(nil)},
 		{"type", "usage.updated", (*UsageUpdated)(nil)},
 		{"type", "file_changed", (*FileChanged)(nil)},
-		{"type", "agent.starting", (*AgentStarting)(nil)},
-		{"type", "agent.retrying", (*AgentRetrying)(nil)},
-		{"type", "queue.updated", (*QueueUpdated)(nil)},
-		{"type", "files_skipped", (*FilesSkipped)(nil)},
-		{"type", "subagent.text", (*SubagentText)(nil)},
-		{"type", "agent.notice", (*AgentNotice)(nil)},
-		{"type", "context.restored", (*ContextRestored)(nil)},
-		{"type", "mcp_server.failed", (*MCPServerFailed)(nil)},
-		{"type", "file_restored", (*FileRestored)(nil)},
 		{"type", "file_saved", (*FileSaved)(nil)},
-		{"type", "session_rewound", (*SessionRewound)(nil)},
-		{"type", "conversation.started", (*ConversationStarted)(nil)},
+		{"type", "files_skipped", (*FilesSkipped)(nil)},
 		{"type", "checkpoint.created", (*CheckpointCreated)(nil)},
 		{"type", "checkpoint.failed", (*CheckpointFailed)(nil)},
 		{"type", "files_lost", (*FilesLost)(nil)},
@@ -150,16 +143,23 @@ var unions = map[reflect.Type][]variant{
 		{"type", "changes.discarded", (*ChangesDiscarded)(nil)},
 		{"type", "changes.restored", (*ChangesRestored)(nil)},
 		{"type", "commit.created", (*CommitCreated)(nil)},
-		{"type", "commit.delivered", (*CommitDelivered)(nil)},
 		{"type", "branch.updated", (*BranchUpdated)(nil)},
+		{"type", "commit.delivered", (*CommitDelivered)(nil)},
 		{"type", "pull_request.updated", (*PullRequestUpdated)(nil)},
+		{"type", "process.started", (*ProcessStarted)(nil)},
+		{"type", "process.output", (*ProcessOutput)(nil)},
+		{"type", "process.exited", (*ProcessExited)(nil)},
+		{"type", "agent.notice", (*AgentNotice)(nil)},
+		{"type", "agent.retrying", (*AgentRetrying)(nil)},
+		{"type", "agent.starting", (*AgentStarting)(nil)},
+		{"type", "context.restored", (*ContextRestored)(nil)},
+		{"type", "subagent.text", (*SubagentText)(nil)},
+		{"type", "sandbox.limit_exceeded", (*SandboxLimitExceeded)(nil)},
+		{"type", "mcp_server.failed", (*MCPServerFailed)(nil)},
 		{"type", "comparison.updated", (*ComparisonUpdated)(nil)},
 		{"type", "review.updated", (*ReviewUpdated)(nil)},
 		{"type", "tests.updated", (*TestsUpdated)(nil)},
 		{"type", "landing.updated", (*LandingUpdated)(nil)},
-		{"type", "process.started", (*ProcessStarted)(nil)},
-		{"type", "process.output", (*ProcessOutput)(nil)},
-		{"type", "process.exited", (*ProcessExited)(nil)},
 		{"type", "session_synced", (*SessionSynced)(nil)},
 		{"type", "turn_queued", (*TurnQueued)(nil)},
 		{"type", "session_deleted", (*SessionDeleted)(nil)},
@@ -1266,20 +1266,30 @@ func (*Unknown) isToolContent()       {}
 
 // DurableEvent: Any event of a session's log.
 //
-// It is one of [*SessionState], [*TurnStarted], [*TextDelta], [*TurnComplete], [*TurnStopped], [*TurnError], [*Steered], [*ThinkingStart], [*ThinkingProgress], [*ThinkingComplete], [*ToolCallStart], [*ToolCallDelta], [*ToolCall], [*ToolCallUpdate], [*ToolResult], [*ToolError], [*QuestionRequested], [*PermissionRequested], [*QuestionAnswered], [*ApprovalResolved], [*TerminalStream], [*TerminalComplete], [*SandboxProvisioning], [*SandboxInit], [*SandboxRemoved], [*SandboxLimitExceeded], [*PlanUpdated], [*CommandsUpdated], [*SettingsUpdated], [*UsageUpdated], [*FileChanged], [*AgentStarting], [*AgentRetrying], [*QueueUpdated], [*FilesSkipped], [*SubagentText], [*AgentNotice], [*ContextRestored], [*MCPServerFailed], [*FileRestored], [*FileSaved], [*SessionRewound], [*ConversationStarted], [*CheckpointCreated], [*CheckpointFailed], [*FilesLost], [*FilesUnstored], [*FilesStored], [*ChangesDiscarded], [*ChangesRestored], [*CommitCreated], [*CommitDelivered], [*BranchUpdated], [*PullRequestUpdated], [*ComparisonUpdated], [*ReviewUpdated], [*TestsUpdated], [*LandingUpdated], [*ProcessStarted], [*ProcessOutput], [*ProcessExited], [*Unknown].
+// It is one of [*QuestionRequested], [*PermissionRequested], [*PlanUpdated], [*TurnStarted], [*TurnStopped], [*Steered], [*QuestionAnswered], [*ApprovalResolved], [*FileRestored], [*SessionRewound], [*ConversationStarted], [*SessionState], [*QueueUpdated], [*SettingsUpdated], [*TextDelta], [*TurnComplete], [*TurnError], [*ThinkingStart], [*ThinkingProgress], [*ThinkingComplete], [*ToolCallStart], [*ToolCallDelta], [*ToolCall], [*ToolCallUpdate], [*ToolResult], [*ToolError], [*TerminalStream], [*TerminalComplete], [*SandboxProvisioning], [*SandboxInit], [*SandboxRemoved], [*CommandsUpdated], [*UsageUpdated], [*FileChanged], [*FileSaved], [*FilesSkipped], [*CheckpointCreated], [*CheckpointFailed], [*FilesLost], [*FilesUnstored], [*FilesStored], [*ChangesDiscarded], [*ChangesRestored], [*CommitCreated], [*BranchUpdated], [*CommitDelivered], [*PullRequestUpdated], [*ProcessStarted], [*ProcessOutput], [*ProcessExited], [*AgentNotice], [*AgentRetrying], [*AgentStarting], [*ContextRestored], [*SubagentText], [*SandboxLimitExceeded], [*MCPServerFailed], [*ComparisonUpdated], [*ReviewUpdated], [*TestsUpdated], [*LandingUpdated], [*Unknown].
 type DurableEvent interface {
 	GetType() string
 	GetSeq() int64
 	isDurableEvent()
 }
 
-func (*SessionState) isDurableEvent()         {}
+func (*QuestionRequested) isDurableEvent()    {}
+func (*PermissionRequested) isDurableEvent()  {}
+func (*PlanUpdated) isDurableEvent()          {}
 func (*TurnStarted) isDurableEvent()          {}
+func (*TurnStopped) isDurableEvent()          {}
+func (*Steered) isDurableEvent()              {}
+func (*QuestionAnswered) isDurableEvent()     {}
+func (*ApprovalResolved) isDurableEvent()     {}
+func (*FileRestored) isDurableEvent()         {}
+func (*SessionRewound) isDurableEvent()       {}
+func (*ConversationStarted) isDurableEvent()  {}
+func (*SessionState) isDurableEvent()         {}
+func (*QueueUpdated) isDurableEvent()         {}
+func (*SettingsUpdated) isDurableEvent()      {}
 func (*TextDelta) isDurableEvent()            {}
 func (*TurnComplete) isDurableEvent()         {}
-func (*TurnStopped) isDurableEvent()          {}
 func (*TurnError) isDurableEvent()            {}
-func (*Steered) isDurableEvent()              {}
 func (*ThinkingStart) isDurableEvent()        {}
 func (*ThinkingProgress) isDurableEvent()     {}
 func (*ThinkingComplete) isDurableEvent()     {}
@@ -1289,33 +1299,16 @@ func (*ToolCall) isDurableEvent()             {}
 func (*ToolCallUpdate) isDurableEvent()       {}
 func (*ToolResult) isDurableEvent()           {}
 func (*ToolError) isDurableEvent()            {}
-func (*QuestionRequested) isDurableEvent()    {}
-func (*PermissionRequested) isDurableEvent()  {}
-func (*QuestionAnswered) isDurableEvent()     {}
-func (*ApprovalResolved) isDurableEvent()     {}
 func (*TerminalStream) isDurableEvent()       {}
 func (*TerminalComplete) isDurableEvent()     {}
 func (*SandboxProvisioning) isDurableEvent()  {}
 func (*SandboxInit) isDurableEvent()          {}
 func (*SandboxRemoved) isDurableEvent()       {}
-func (*SandboxLimitExceeded) isDurableEvent() {}
-func (*PlanUpdated) isDurableEvent()          {}
 func (*CommandsUpdated) isDurableEvent()      {}
-func (*SettingsUpdated) isDurableEvent()      {}
 func (*UsageUpdated) isDurableEvent()         {}
 func (*FileChanged) isDurableEvent()          {}
-func (*AgentStarting) isDurableEvent()        {}
-func (*AgentRetrying) isDurableEvent()        {}
-func (*QueueUpdated) isDurableEvent()         {}
-func (*FilesSkipped) isDurableEvent()         {}
-func (*SubagentText) isDurableEvent()         {}
-func (*AgentNotice) isDurableEvent()          {}
-func (*ContextRestored) isDurableEvent()      {}
-func (*MCPServerFailed) isDurableEvent()      {}
-func (*FileRestored) isDurableEvent()         {}
 func (*FileSaved) isDurableEvent()            {}
-func (*SessionRewound) isDurableEvent()       {}
-func (*ConversationStarted) isDurableEvent()  {}
+func (*FilesSkipped) isDurableEvent()         {}
 func (*CheckpointCreated) isDurableEvent()    {}
 func (*CheckpointFailed) isDurableEvent()     {}
 func (*FilesLost) isDurableEvent()            {}
@@ -1324,16 +1317,23 @@ func (*FilesStored) isDurableEvent()          {}
 func (*ChangesDiscarded) isDurableEvent()     {}
 func (*ChangesRestored) isDurableEvent()      {}
 func (*CommitCreated) isDurableEvent()        {}
-func (*CommitDelivered) isDurableEvent()      {}
 func (*BranchUpdated) isDurableEvent()        {}
+func (*CommitDelivered) isDurableEvent()      {}
 func (*PullRequestUpdated) isDurableEvent()   {}
+func (*ProcessStarted) isDurableEvent()       {}
+func (*ProcessOutput) isDurableEvent()        {}
+func (*ProcessExited) isDurableEvent()        {}
+func (*AgentNotice) isDurableEvent()          {}
+func (*AgentRetrying) isDurableEvent()        {}
+func (*AgentStarting) isDurableEvent()        {}
+func (*ContextRestored) isDurableEvent()      {}
+func (*SubagentText) isDurableEvent()         {}
+func (*SandboxLimitExceeded) isDurableEvent() {}
+func (*MCPServerFailed) isDurableEvent()      {}
 func (*ComparisonUpdated) isDurableEvent()    {}
 func (*ReviewUpdated) isDurableEvent()        {}
 func (*TestsUpdated) isDurableEvent()         {}
 func (*LandingUpdated) isDurableEvent()       {}
-func (*ProcessStarted) isDurableEvent()       {}
-func (*ProcessOutput) isDurableEvent()        {}
-func (*ProcessExited) isDurableEvent()        {}
 func (*Unknown) isDurableEvent()              {}
 
 // PendingRequest: A question or permission request that waits for an answer.
@@ -1351,20 +1351,30 @@ func (*Unknown) isPendingRequest()             {}
 
 // SessionStreamEvent: An event of a session's stream.
 //
-// It is one of [*StateSnapshot], [*SessionState], [*TurnStarted], [*TextDelta], [*TurnComplete], [*TurnStopped], [*TurnError], [*Steered], [*ThinkingStart], [*ThinkingProgress], [*ThinkingComplete], [*ToolCallStart], [*ToolCallDelta], [*ToolCall], [*ToolCallUpdate], [*ToolResult], [*ToolError], [*QuestionRequested], [*PermissionRequested], [*QuestionAnswered], [*ApprovalResolved], [*TerminalStream], [*TerminalComplete], [*SandboxProvisioning], [*SandboxInit], [*SandboxRemoved], [*SandboxLimitExceeded], [*PlanUpdated], [*CommandsUpdated], [*SettingsUpdated], [*UsageUpdated], [*FileChanged], [*AgentStarting], [*AgentRetrying], [*QueueUpdated], [*FilesSkipped], [*SubagentText], [*AgentNotice], [*ContextRestored], [*MCPServerFailed], [*FileRestored], [*FileSaved], [*SessionRewound], [*ConversationStarted], [*CheckpointCreated], [*CheckpointFailed], [*FilesLost], [*FilesUnstored], [*FilesStored], [*ChangesDiscarded], [*ChangesRestored], [*CommitCreated], [*CommitDelivered], [*BranchUpdated], [*PullRequestUpdated], [*ComparisonUpdated], [*ReviewUpdated], [*TestsUpdated], [*LandingUpdated], [*ProcessStarted], [*ProcessOutput], [*ProcessExited], [*SessionSynced], [*TurnQueued], [*SessionDeleted], [*ServerShutdown], [*ErrorEvent], [*Unknown].
+// It is one of [*StateSnapshot], [*QuestionRequested], [*PermissionRequested], [*PlanUpdated], [*TurnStarted], [*TurnStopped], [*Steered], [*QuestionAnswered], [*ApprovalResolved], [*FileRestored], [*SessionRewound], [*ConversationStarted], [*SessionState], [*QueueUpdated], [*SettingsUpdated], [*TextDelta], [*TurnComplete], [*TurnError], [*ThinkingStart], [*ThinkingProgress], [*ThinkingComplete], [*ToolCallStart], [*ToolCallDelta], [*ToolCall], [*ToolCallUpdate], [*ToolResult], [*ToolError], [*TerminalStream], [*TerminalComplete], [*SandboxProvisioning], [*SandboxInit], [*SandboxRemoved], [*CommandsUpdated], [*UsageUpdated], [*FileChanged], [*FileSaved], [*FilesSkipped], [*CheckpointCreated], [*CheckpointFailed], [*FilesLost], [*FilesUnstored], [*FilesStored], [*ChangesDiscarded], [*ChangesRestored], [*CommitCreated], [*BranchUpdated], [*CommitDelivered], [*PullRequestUpdated], [*ProcessStarted], [*ProcessOutput], [*ProcessExited], [*AgentNotice], [*AgentRetrying], [*AgentStarting], [*ContextRestored], [*SubagentText], [*SandboxLimitExceeded], [*MCPServerFailed], [*ComparisonUpdated], [*ReviewUpdated], [*TestsUpdated], [*LandingUpdated], [*SessionSynced], [*TurnQueued], [*SessionDeleted], [*ServerShutdown], [*ErrorEvent], [*Unknown].
 type SessionStreamEvent interface {
 	GetType() string
 	isSessionStreamEvent()
 }
 
 func (*StateSnapshot) isSessionStreamEvent()        {}
-func (*SessionState) isSessionStreamEvent()         {}
+func (*QuestionRequested) isSessionStreamEvent()    {}
+func (*PermissionRequested) isSessionStreamEvent()  {}
+func (*PlanUpdated) isSessionStreamEvent()          {}
 func (*TurnStarted) isSessionStreamEvent()          {}
+func (*TurnStopped) isSessionStreamEvent()          {}
+func (*Steered) isSessionStreamEvent()              {}
+func (*QuestionAnswered) isSessionStreamEvent()     {}
+func (*ApprovalResolved) isSessionStreamEvent()     {}
+func (*FileRestored) isSessionStreamEvent()         {}
+func (*SessionRewound) isSessionStreamEvent()       {}
+func (*ConversationStarted) isSessionStreamEvent()  {}
+func (*SessionState) isSessionStreamEvent()         {}
+func (*QueueUpdated) isSessionStreamEvent()         {}
+func (*SettingsUpdated) isSessionStreamEvent()      {}
 func (*TextDelta) isSessionStreamEvent()            {}
 func (*TurnComplete) isSessionStreamEvent()         {}
-func (*TurnStopped) isSessionStreamEvent()          {}
 func (*TurnError) isSessionStreamEvent()            {}
-func (*Steered) isSessionStreamEvent()              {}
 func (*ThinkingStart) isSessionStreamEvent()        {}
 func (*ThinkingProgress) isSessionStreamEvent()     {}
 func (*ThinkingComplete) isSessionStreamEvent()     {}
@@ -1374,33 +1384,16 @@ func (*ToolCall) isSessionStreamEvent()             {}
 func (*ToolCallUpdate) isSessionStreamEvent()       {}
 func (*ToolResult) isSessionStreamEvent()           {}
 func (*ToolError) isSessionStreamEvent()            {}
-func (*QuestionRequested) isSessionStreamEvent()    {}
-func (*PermissionRequested) isSessionStreamEvent()  {}
-func (*QuestionAnswered) isSessionStreamEvent()     {}
-func (*ApprovalResolved) isSessionStreamEvent()     {}
 func (*TerminalStream) isSessionStreamEvent()       {}
 func (*TerminalComplete) isSessionStreamEvent()     {}
 func (*SandboxProvisioning) isSessionStreamEvent()  {}
 func (*SandboxInit) isSessionStreamEvent()          {}
 func (*SandboxRemoved) isSessionStreamEvent()       {}
-func (*SandboxLimitExceeded) isSessionStreamEvent() {}
-func (*PlanUpdated) isSessionStreamEvent()          {}
 func (*CommandsUpdated) isSessionStreamEvent()      {}
-func (*SettingsUpdated) isSessionStreamEvent()      {}
 func (*UsageUpdated) isSessionStreamEvent()         {}
 func (*FileChanged) isSessionStreamEvent()          {}
-func (*AgentStarting) isSessionStreamEvent()        {}
-func (*AgentRetrying) isSessionStreamEvent()        {}
-func (*QueueUpdated) isSessionStreamEvent()         {}
-func (*FilesSkipped) isSessionStreamEvent()         {}
-func (*SubagentText) isSessionStreamEvent()         {}
-func (*AgentNotice) isSessionStreamEvent()          {}
-func (*ContextRestored) isSessionStreamEvent()      {}
-func (*MCPServerFailed) isSessionStreamEvent()      {}
-func (*FileRestored) isSessionStreamEvent()         {}
 func (*FileSaved) isSessionStreamEvent()            {}
-func (*SessionRewound) isSessionStreamEvent()       {}
-func (*ConversationStarted) isSessionStreamEvent()  {}
+func (*FilesSkipped) isSessionStreamEvent()         {}
 func (*CheckpointCreated) isSessionStreamEvent()    {}
 func (*CheckpointFailed) isSessionStreamEvent()     {}
 func (*FilesLost) isSessionStreamEvent()            {}
@@ -1409,16 +1402,23 @@ func (*FilesStored) isSessionStreamEvent()          {}
 func (*ChangesDiscarded) isSessionStreamEvent()     {}
 func (*ChangesRestored) isSessionStreamEvent()      {}
 func (*CommitCreated) isSessionStreamEvent()        {}
-func (*CommitDelivered) isSessionStreamEvent()      {}
 func (*BranchUpdated) isSessionStreamEvent()        {}
+func (*CommitDelivered) isSessionStreamEvent()      {}
 func (*PullRequestUpdated) isSessionStreamEvent()   {}
+func (*ProcessStarted) isSessionStreamEvent()       {}
+func (*ProcessOutput) isSessionStreamEvent()        {}
+func (*ProcessExited) isSessionStreamEvent()        {}
+func (*AgentNotice) isSessionStreamEvent()          {}
+func (*AgentRetrying) isSessionStreamEvent()        {}
+func (*AgentStarting) isSessionStreamEvent()        {}
+func (*ContextRestored) isSessionStreamEvent()      {}
+func (*SubagentText) isSessionStreamEvent()         {}
+func (*SandboxLimitExceeded) isSessionStreamEvent() {}
+func (*MCPServerFailed) isSessionStreamEvent()      {}
 func (*ComparisonUpdated) isSessionStreamEvent()    {}
 func (*ReviewUpdated) isSessionStreamEvent()        {}
 func (*TestsUpdated) isSessionStreamEvent()         {}
 func (*LandingUpdated) isSessionStreamEvent()       {}
-func (*ProcessStarted) isSessionStreamEvent()       {}
-func (*ProcessOutput) isSessionStreamEvent()        {}
-func (*ProcessExited) isSessionStreamEvent()        {}
 func (*SessionSynced) isSessionStreamEvent()        {}
 func (*TurnQueued) isSessionStreamEvent()           {}
 func (*SessionDeleted) isSessionStreamEvent()       {}
@@ -2582,27 +2582,170 @@ func (v *EventPage) UnmarshalJSON(data []byte) error {
 	return decodeFields(data, v)
 }
 
-// SessionState: The status of a session changed.
-type SessionState struct {
-	// Always `session_state`.
-	Type string `json:"type" zero:"session_state"`
+// QuestionRequested: The agent asks a question. The session is `waiting` until it is answered with `answer_question`.
+type QuestionRequested struct {
+	// Always `question_requested`.
+	Type string `json:"type" zero:"question_requested"`
 	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
 	SessionID string `json:"sessionId"`
 	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
 	Seq int64 `json:"seq"`
 	// Time of the event, in Unix milliseconds.
 	Ts int64 `json:"ts"`
-	// The new status.
-	Status SessionStatus `json:"status"`
-	// The status before the change.
-	Previous SessionStatus `json:"previous"`
-	// Reason for the change: `gateway_restarted`, an error code, or another short identifier such as `idle`.
-	Reason *string `json:"reason,omitzero"`
+	// Turn ID, assigned by the gateway.
+	TurnID string `json:"turnId"`
+	// ID of a question or permission request from an agent. Unique within the session.
+	RequestID string `json:"requestId"`
+	// Text of the question.
+	Question string `json:"question"`
+	// JSON Schema of the answer: an object with one property for each field to fill in.
+	Fields map[string]any `json:"fields,omitzero"`
+	// Answers to choose from.
+	Options []QuestionOption `json:"options,omitzero"`
+	// Present if the question asks an AG-UI front end for the result of this call of one of its tools.
+	ToolCallID *string `json:"toolCallId,omitzero"`
 }
 
-func (v *SessionState) GetType() string { return v.Type }
+func (v *QuestionRequested) GetType() string { return v.Type }
 
-func (v *SessionState) GetSeq() int64 { return v.Seq }
+func (v *QuestionRequested) GetSeq() int64 { return v.Seq }
+
+// QuestionOption: An answer that a user can choose for a question.
+type QuestionOption struct {
+	// ID of an answer that can be chosen. Unique within the question or permission request.
+	OptionID string `json:"optionId"`
+	// Label of the option.
+	Name string `json:"name"`
+	// Explanation of the option.
+	Description *string `json:"description,omitzero"`
+}
+
+// PermissionRequested: The agent asks for permission. The session is `waiting` until the request is answered with `answer_question`.
+type PermissionRequested struct {
+	// Always `permission_requested`.
+	Type string `json:"type" zero:"permission_requested"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// Turn ID, assigned by the gateway.
+	TurnID string `json:"turnId"`
+	// ID of a question or permission request from an agent. Unique within the session.
+	RequestID string `json:"requestId"`
+	// Tool call that needs the permission.
+	ToolCallID *string `json:"toolCallId,omitzero"`
+	// Human-readable title of the action that needs the permission.
+	Title string `json:"title"`
+	// Name of the tool that needs the permission.
+	ToolName *string `json:"toolName,omitzero"`
+	// Kind of the tool that needs the permission.
+	Kind *ToolKind `json:"kind,omitzero"`
+	// Input of the tool as known so far.
+	Input json.RawMessage `json:"input,omitzero"`
+	// Files that the tool call works on.
+	Locations []ToolLocation `json:"locations,omitzero"`
+	// Preview of the tool call, for example the change that it will make to a file.
+	Content []ToolContent `json:"content,omitzero"`
+	// Decisions to choose from.
+	Options []PermissionOption `json:"options" zero:"[]"`
+}
+
+func (v *PermissionRequested) GetType() string { return v.Type }
+
+func (v *PermissionRequested) GetSeq() int64 { return v.Seq }
+
+func (v *PermissionRequested) UnmarshalJSON(data []byte) error {
+	return decodeFields(data, v)
+}
+
+// ToolLocation: A file, or a line of it, that a tool call works on. Editors use it to follow the agent.
+type ToolLocation struct {
+	// Path relative to the workspace, or absolute if the file is outside it.
+	Path string `json:"path"`
+	// Line number, starting at 1.
+	Line *int64 `json:"line,omitzero"`
+}
+
+// TextBlock: Text returned by a tool.
+type TextBlock struct {
+	// Always `text`.
+	Type string `json:"type" zero:"text"`
+	// The text.
+	Text string `json:"text"`
+	// Media that the tool returned. `text` describes it for clients that cannot display it.
+	Media *Media `json:"media,omitzero"`
+}
+
+func (v *TextBlock) GetType() string { return v.Type }
+
+// DiffBlock: A change to a file. The texts may be parts of the file.
+//
+// If the event would exceed `eventBytes`, they keep the changes with their context, and a line such as `[… 5000 unchanged characters …]`
+// replaces the rest. A change that is still too large loses its middle. Each text then has its own note, so the two always differ.
+type DiffBlock struct {
+	// Always `diff`.
+	Type string `json:"type" zero:"diff"`
+	// Path of the file, relative to the workspace.
+	Path string `json:"path"`
+	// Text before the change; null if the file is new.
+	OldText *string `json:"oldText"`
+	// Text after the change.
+	NewText string `json:"newText"`
+}
+
+func (v *DiffBlock) GetType() string { return v.Type }
+
+// TerminalBlock: Reference to a terminal. `terminal.stream` events carry its output.
+type TerminalBlock struct {
+	// Always `terminal`.
+	Type string `json:"type" zero:"terminal"`
+	// ID of the terminal, unique within the session.
+	TerminalID string `json:"terminalId"`
+}
+
+func (v *TerminalBlock) GetType() string { return v.Type }
+
+// PermissionOption: A decision that a user can make about a permission request.
+type PermissionOption struct {
+	// ID of an answer that can be chosen. Unique within the question or permission request.
+	OptionID string `json:"optionId"`
+	// Label of the option.
+	Name string `json:"name"`
+	// Effect of the option: allow or reject, this time or always. Values: `allow_once`, `allow_always`, `reject_once`, `reject_always`.
+	Kind string `json:"kind"`
+}
+
+// PlanUpdated: The agent's plan changed.
+type PlanUpdated struct {
+	// Always `plan.updated`.
+	Type string `json:"type" zero:"plan.updated"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// Turn ID, assigned by the gateway.
+	TurnID string `json:"turnId"`
+	// All steps of the plan. They replace the earlier plan.
+	Entries []PlanEntry `json:"entries" zero:"[]"`
+}
+
+func (v *PlanUpdated) GetType() string { return v.Type }
+
+func (v *PlanUpdated) GetSeq() int64 { return v.Seq }
+
+// PlanEntry: A step of the agent's plan.
+type PlanEntry struct {
+	// Description of the step.
+	Content string `json:"content"`
+	// Importance of the step. Values: `high`, `medium`, `low`.
+	Priority string `json:"priority"`
+	// Progress of the step. Values: `pending`, `in_progress`, `completed`.
+	Status string `json:"status"`
+}
 
 // TurnStarted: The first event of a turn.
 type TurnStarted struct {
@@ -2654,6 +2797,359 @@ type FrontEndPrompt struct {
 	RunID string `json:"runId"`
 	// Text that the agent has received after the prompt, up to its first 32,768 UTF-16 units.
 	Context *string `json:"context,omitzero"`
+}
+
+// TurnStopped: The turn was stopped by a user, or cut off by forking the session.
+type TurnStopped struct {
+	// Always `turn_stopped`.
+	Type string `json:"type" zero:"turn_stopped"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// Turn ID, assigned by the gateway.
+	TurnID string `json:"turnId"`
+	// Everything that the agent wrote before the turn was stopped. Truncated like `finalText` of `turn_complete`.
+	PartialText string `json:"partialText"`
+	// Usage of a turn as reported by the agent.
+	Usage TurnUsage `json:"usage"`
+	// User who stopped or withdrew the turn. Absent if nobody did, or if that is not known.
+	UserID *string `json:"userId,omitzero"`
+	// True if the turn was withdrawn from the queue before it could run.
+	Withdrawn *bool `json:"withdrawn,omitzero"`
+	// Number of the turn's last `steered` events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
+	// guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
+	// `turn_stopped` with `userId`, clients SHOULD return the text to its author.
+	UntakenGuidance *int64 `json:"untakenGuidance,omitzero"`
+}
+
+func (v *TurnStopped) GetType() string { return v.Type }
+
+func (v *TurnStopped) GetSeq() int64 { return v.Seq }
+
+// Steered: A user sent guidance to the agent during the turn.
+type Steered struct {
+	// Always `steered`.
+	Type string `json:"type" zero:"steered"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// Turn ID, assigned by the gateway.
+	TurnID string `json:"turnId"`
+	// The guidance.
+	Content string `json:"content"`
+	// User who sent the guidance.
+	UserID string `json:"userId"`
+}
+
+func (v *Steered) GetType() string { return v.Type }
+
+func (v *Steered) GetSeq() int64 { return v.Seq }
+
+// QuestionAnswered: A question was answered or dismissed.
+type QuestionAnswered struct {
+	// Always `question_answered`.
+	Type string `json:"type" zero:"question_answered"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// Turn ID, assigned by the gateway.
+	TurnID string `json:"turnId"`
+	// The question.
+	RequestID string `json:"requestId"`
+	// Answers by the names of the question's `fields`, or `{"optionId": …}` if an option was chosen. Absent if dismissed.
+	Answers map[string]any `json:"answers,omitzero"`
+	// True if the question was declined, or ended without an answer.
+	Dismissed bool `json:"dismissed"`
+	// User who answered the question or stopped the turn; `system` if the question ended for another reason.
+	UserID string `json:"userId"`
+}
+
+func (v *QuestionAnswered) GetType() string { return v.Type }
+
+func (v *QuestionAnswered) GetSeq() int64 { return v.Seq }
+
+// ApprovalResolved: A permission request was granted or rejected.
+type ApprovalResolved struct {
+	// Always `approval_resolved`.
+	Type string `json:"type" zero:"approval_resolved"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// Turn ID, assigned by the gateway.
+	TurnID string `json:"turnId"`
+	// The permission request.
+	RequestID string `json:"requestId"`
+	// The chosen option. Absent if the request was dismissed.
+	OptionID *string `json:"optionId,omitzero"`
+	// True if the permission was granted.
+	Approved bool `json:"approved"`
+	// User who decided or stopped the turn; `system` if the request ended for another reason.
+	UserID string `json:"userId"`
+	// True if the policy of the turn, for example that of an automation, has decided in the name of the user.
+	ByPolicy *bool `json:"byPolicy,omitzero"`
+}
+
+func (v *ApprovalResolved) GetType() string { return v.Type }
+
+func (v *ApprovalResolved) GetSeq() int64 { return v.Seq }
+
+// FileRestored: A user restored a file to an earlier version, by itself or with the whole session. See `session_rewound`.
+type FileRestored struct {
+	// Always `file_restored`.
+	Type string `json:"type" zero:"file_restored"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
+	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
+	Path string `json:"path"`
+	// Number of the new version, which has the content of the earlier one. For a deleted file, its last version.
+	Iteration int64 `json:"iteration"`
+	// Size in bytes; 0 for a deleted file.
+	Size int64 `json:"size"`
+	// SHA-256 hash of this version. For a deleted file, that of its last version.
+	Hash string `json:"hash"`
+	// Type of this version. Absent for a deleted file.
+	Mode *FileMode `json:"mode,omitzero"`
+	// Kind of change. A file is deleted if it did not exist at that time. Values: `created`, `modified`, `deleted`.
+	Change string `json:"change"`
+	// Version before this change. Present if no event has reported it.
+	Baseline *FileBaseline `json:"baseline,omitzero"`
+	// User who restored the file.
+	UserID string `json:"userId"`
+}
+
+func (v *FileRestored) GetType() string { return v.Type }
+
+func (v *FileRestored) GetSeq() int64 { return v.Seq }
+
+// FileBaseline: Version of a file that no separate event has reported, because the file was placed in the workspace outside of a turn. Its number is
+// one less than `iteration`, or `iteration` if the file was deleted.
+type FileBaseline struct {
+	// Size in bytes.
+	Size int64 `json:"size"`
+	// SHA-256 hash of the content.
+	Hash string `json:"hash"`
+	// Type of a version of a file. Absent if the gateway has not recorded it; the version is then a regular file, executable or not.
+	//
+	//   - `file`: a regular file that is not executable.
+	//   - `executable`: a regular file that its owner may run.
+	//   - `link`: a symbolic link. The content of the version is its target, which is never followed.
+	Mode *FileMode `json:"mode,omitzero"`
+}
+
+// SessionRewound: A user rewound turns. The events after `afterSeq` and before this one no longer belong to the conversation, and `get_history` omits
+// them. A `file_restored` follows for each file that has changed since.
+type SessionRewound struct {
+	// Always `session_rewound`.
+	Type string `json:"type" zero:"session_rewound"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// First turn that was rewound.
+	FromTurnID string `json:"fromTurnId"`
+	// `seq` of the last event before that turn; 0 if there is none.
+	AfterSeq int64 `json:"afterSeq"`
+	// Number of files that keep their content, because the earlier one is unknown or not stored. Absent if there are none.
+	FilesLeft *int64 `json:"filesLeft,omitzero"`
+	// Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`.
+	PathsLeft []string `json:"pathsLeft,omitzero"`
+	// Checkpoint that the repository of the workspace is restored to. Absent if the turn had none. If git fails, `checkpoint.failed` follows.
+	Checkpoint *string `json:"checkpoint,omitzero"`
+	// User who rewound the turns.
+	UserID string `json:"userId"`
+}
+
+func (v *SessionRewound) GetType() string { return v.Type }
+
+func (v *SessionRewound) GetSeq() int64 { return v.Seq }
+
+// ConversationStarted: A user started a new conversation. The agent knows none of the turns before this event, which `get_history` still returns. A rewind of
+// one of those turns continues its conversation, with the agent that the session has at the time of the rewind.
+type ConversationStarted struct {
+	// Always `conversation.started`.
+	Type string `json:"type" zero:"conversation.started"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// Agent type of the session from this event on.
+	AgentType string `json:"agentType"`
+	// Agent type of the session before this event. Absent if it is the same.
+	PreviousAgentType *string `json:"previousAgentType,omitzero"`
+	// Present if the agent takes over a paused session: the reason of the pause. Values: `usageLimit`, `signIn`, `credits`.
+	TakesOver *string `json:"takesOver,omitzero"`
+	// Summary that the agent receives. Absent if there is none.
+	Summary *string `json:"summary,omitzero"`
+	// User who started the conversation.
+	UserID string `json:"userId"`
+}
+
+func (v *ConversationStarted) GetType() string { return v.Type }
+
+func (v *ConversationStarted) GetSeq() int64 { return v.Seq }
+
+// SessionState: The status of a session changed.
+type SessionState struct {
+	// Always `session_state`.
+	Type string `json:"type" zero:"session_state"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// The new status.
+	Status SessionStatus `json:"status"`
+	// The status before the change.
+	Previous SessionStatus `json:"previous"`
+	// Reason for the change: `gateway_restarted`, an error code, or another short identifier such as `idle`.
+	Reason *string `json:"reason,omitzero"`
+}
+
+func (v *SessionState) GetType() string { return v.Type }
+
+func (v *SessionState) GetSeq() int64 { return v.Seq }
+
+// QueueUpdated: A user changed the text of a queued turn, moved it, or withdrew it.
+type QueueUpdated struct {
+	// Always `queue.updated`.
+	Type string `json:"type" zero:"queue.updated"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// IDs of the queued turns after the change, in the order in which they will run.
+	Order []string `json:"order" zero:"[]"`
+	// The turn whose text was changed. Absent if no text was changed.
+	Changed *ChangedTurn `json:"changed,omitzero"`
+	// The turn that was withdrawn. Absent if none was.
+	Withdrawn *string `json:"withdrawn,omitzero"`
+	// User who made the change.
+	UserID string `json:"userId"`
+}
+
+func (v *QueueUpdated) GetType() string { return v.Type }
+
+func (v *QueueUpdated) GetSeq() int64 { return v.Seq }
+
+// ChangedTurn: New text of a queued turn.
+type ChangedTurn struct {
+	// Turn ID, assigned by the gateway.
+	TurnID string `json:"turnId"`
+	// The new prompt.
+	Text string `json:"text"`
+}
+
+// SettingsUpdated: The agent's modes, options or sign-in state changed. Always carries all of them. `set_mode` and `set_option` change them.
+type SettingsUpdated struct {
+	// Always `settings.updated`.
+	Type string `json:"type" zero:"settings.updated"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// Available modes and the current one; null if the agent has no modes or has not reported any yet.
+	Modes *SessionModes `json:"modes"`
+	// All options with their current values.
+	Options []SessionOption `json:"options" zero:"[]"`
+	// Sign-in state. Absent if the agent reports none.
+	Account *AgentAccount `json:"account,omitzero"`
+	// User who made the change. Absent if the agent made it, or if it is the default of a project.
+	UserID *string `json:"userId,omitzero"`
+	// Values that were chosen with this event, also if the agent had them before. The log of a session that is created with settings begins
+	// with such an event, before the agent has reported any.
+	Chosen *SettingValues `json:"chosen,omitzero"`
+	// True if the user has discarded all values that were chosen before.
+	IsReset *bool `json:"isReset,omitzero"`
+}
+
+func (v *SettingsUpdated) GetType() string { return v.Type }
+
+func (v *SettingsUpdated) GetSeq() int64 { return v.Seq }
+
+// SessionModes: The modes that an agent can work in, and the current one.
+type SessionModes struct {
+	// The `modeId` of the current mode.
+	CurrentModeID string `json:"currentModeId"`
+	// All modes of the agent.
+	Available []SessionMode `json:"available" zero:"[]"`
+}
+
+// SessionMode: A mode that an agent can work in.
+type SessionMode struct {
+	// ID of the mode.
+	ModeID string `json:"modeId"`
+	// Label of the mode.
+	Name string `json:"name"`
+	// Explanation of the mode.
+	Description *string `json:"description,omitzero"`
+}
+
+// SessionOption: A configurable option of an agent, for example its model.
+type SessionOption struct {
+	// ID of the option.
+	OptionID string `json:"optionId"`
+	// Label of the option.
+	Name string `json:"name"`
+	// Explanation of the option.
+	Description *string `json:"description,omitzero"`
+	// Purpose of the option: `mode`, `model`, `model_config`, `thought_level`, or a custom name that begins with `_`.
+	Category *string `json:"category,omitzero"`
+	// `select` for one of several `choices`, `boolean` for on or off.
+	Kind string `json:"kind"`
+	// Current value: the `value` of a choice for a `select`, else a boolean.
+	Value any `json:"value"`
+	// Possible values of a `select`.
+	Choices []SessionOptionChoice `json:"choices,omitzero"`
+}
+
+// SessionOptionChoice: A value that an option can have.
+type SessionOptionChoice struct {
+	// Value to set the option to.
+	Value string `json:"value"`
+	// Label of the choice.
+	Name string `json:"name"`
+	// Explanation of the choice.
+	Description *string `json:"description,omitzero"`
+	// Group heading for this choice.
+	Group *string `json:"group,omitzero"`
+}
+
+// AgentAccount: Sign-in state of an agent, as the agent reports it. A provider may still reject the key of an agent that is signed in.
+type AgentAccount struct {
+	// False if the agent has neither a key nor a sign-in.
+	SignedIn bool `json:"signedIn"`
+	// The agent's name for its kind of sign-in, for example `ChatGPT Plus` or `Anthropic API key`.
+	Method *string `json:"method,omitzero"`
+	// Email address of the account.
+	Email *string `json:"email,omitzero"`
+	// Organization of the account.
+	Organization *string `json:"organization,omitzero"`
 }
 
 // TextDelta: A chunk of text written by the agent.
@@ -2745,36 +3241,6 @@ type BackgroundWork struct {
 	StartedAt int64 `json:"startedAt"`
 }
 
-// TurnStopped: The turn was stopped by a user, or cut off by forking the session.
-type TurnStopped struct {
-	// Always `turn_stopped`.
-	Type string `json:"type" zero:"turn_stopped"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Turn ID, assigned by the gateway.
-	TurnID string `json:"turnId"`
-	// Everything that the agent wrote before the turn was stopped. Truncated like `finalText` of `turn_complete`.
-	PartialText string `json:"partialText"`
-	// Usage of a turn as reported by the agent.
-	Usage TurnUsage `json:"usage"`
-	// User who stopped or withdrew the turn. Absent if nobody did, or if that is not known.
-	UserID *string `json:"userId,omitzero"`
-	// True if the turn was withdrawn from the queue before it could run.
-	Withdrawn *bool `json:"withdrawn,omitzero"`
-	// Number of the turn's last `steered` events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
-	// guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
-	// `turn_stopped` with `userId`, clients SHOULD return the text to its author.
-	UntakenGuidance *int64 `json:"untakenGuidance,omitzero"`
-}
-
-func (v *TurnStopped) GetType() string { return v.Type }
-
-func (v *TurnStopped) GetSeq() int64 { return v.Seq }
-
 // TurnError: The turn failed.
 type TurnError struct {
 	// Always `turn_error`.
@@ -2835,28 +3301,6 @@ type SessionPause struct {
 	// Absent if no work will be continued.
 	TurnID *string `json:"turnId,omitzero"`
 }
-
-// Steered: A user sent guidance to the agent during the turn.
-type Steered struct {
-	// Always `steered`.
-	Type string `json:"type" zero:"steered"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Turn ID, assigned by the gateway.
-	TurnID string `json:"turnId"`
-	// The guidance.
-	Content string `json:"content"`
-	// User who sent the guidance.
-	UserID string `json:"userId"`
-}
-
-func (v *Steered) GetType() string { return v.Type }
-
-func (v *Steered) GetSeq() int64 { return v.Seq }
 
 // ThinkingStart: The agent started reasoning. Reasoning without any text produces no events.
 type ThinkingStart struct {
@@ -2993,14 +3437,6 @@ func (v *ToolCall) GetType() string { return v.Type }
 
 func (v *ToolCall) GetSeq() int64 { return v.Seq }
 
-// ToolLocation: A file, or a line of it, that a tool call works on. Editors use it to follow the agent.
-type ToolLocation struct {
-	// Path relative to the workspace, or absolute if the file is outside it.
-	Path string `json:"path"`
-	// Line number, starting at 1.
-	Line *int64 `json:"line,omitzero"`
-}
-
 // ToolCallUpdate: Properties of a tool call changed before it ended. Each field that is present replaces the earlier value. If a tool
 // call changes faster than clients can read, fewer updates are sent; the latest state always follows.
 type ToolCallUpdate struct {
@@ -3041,45 +3477,6 @@ func (v *ToolCallUpdate) GetSeq() int64 { return v.Seq }
 func (v *ToolCallUpdate) UnmarshalJSON(data []byte) error {
 	return decodeFields(data, v)
 }
-
-// TextBlock: Text returned by a tool.
-type TextBlock struct {
-	// Always `text`.
-	Type string `json:"type" zero:"text"`
-	// The text.
-	Text string `json:"text"`
-	// Media that the tool returned. `text` describes it for clients that cannot display it.
-	Media *Media `json:"media,omitzero"`
-}
-
-func (v *TextBlock) GetType() string { return v.Type }
-
-// DiffBlock: A change to a file. The texts may be parts of the file.
-//
-// If the event would exceed `eventBytes`, they keep the changes with their context, and a line such as `[… 5000 unchanged characters …]`
-// replaces the rest. A change that is still too large loses its middle. Each text then has its own note, so the two always differ.
-type DiffBlock struct {
-	// Always `diff`.
-	Type string `json:"type" zero:"diff"`
-	// Path of the file, relative to the workspace.
-	Path string `json:"path"`
-	// Text before the change; null if the file is new.
-	OldText *string `json:"oldText"`
-	// Text after the change.
-	NewText string `json:"newText"`
-}
-
-func (v *DiffBlock) GetType() string { return v.Type }
-
-// TerminalBlock: Reference to a terminal. `terminal.stream` events carry its output.
-type TerminalBlock struct {
-	// Always `terminal`.
-	Type string `json:"type" zero:"terminal"`
-	// ID of the terminal, unique within the session.
-	TerminalID string `json:"terminalId"`
-}
-
-func (v *TerminalBlock) GetType() string { return v.Type }
 
 // ToolResult: A tool call succeeded.
 type ToolResult struct {
@@ -3136,148 +3533,6 @@ type ToolError struct {
 func (v *ToolError) GetType() string { return v.Type }
 
 func (v *ToolError) GetSeq() int64 { return v.Seq }
-
-// QuestionRequested: The agent asks a question. The session is `waiting` until it is answered with `answer_question`.
-type QuestionRequested struct {
-	// Always `question_requested`.
-	Type string `json:"type" zero:"question_requested"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Turn ID, assigned by the gateway.
-	TurnID string `json:"turnId"`
-	// ID of a question or permission request from an agent. Unique within the session.
-	RequestID string `json:"requestId"`
-	// Text of the question.
-	Question string `json:"question"`
-	// JSON Schema of the answer: an object with one property for each field to fill in.
-	Fields map[string]any `json:"fields,omitzero"`
-	// Answers to choose from.
-	Options []QuestionOption `json:"options,omitzero"`
-	// Present if the question asks an AG-UI front end for the result of this call of one of its tools.
-	ToolCallID *string `json:"toolCallId,omitzero"`
-}
-
-func (v *QuestionRequested) GetType() string { return v.Type }
-
-func (v *QuestionRequested) GetSeq() int64 { return v.Seq }
-
-// QuestionOption: An answer that a user can choose for a question.
-type QuestionOption struct {
-	// ID of an answer that can be chosen. Unique within the question or permission request.
-	OptionID string `json:"optionId"`
-	// Label of the option.
-	Name string `json:"name"`
-	// Explanation of the option.
-	Description *string `json:"description,omitzero"`
-}
-
-// PermissionRequested: The agent asks for permission. The session is `waiting` until the request is answered with `answer_question`.
-type PermissionRequested struct {
-	// Always `permission_requested`.
-	Type string `json:"type" zero:"permission_requested"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Turn ID, assigned by the gateway.
-	TurnID string `json:"turnId"`
-	// ID of a question or permission request from an agent. Unique within the session.
-	RequestID string `json:"requestId"`
-	// Tool call that needs the permission.
-	ToolCallID *string `json:"toolCallId,omitzero"`
-	// Human-readable title of the action that needs the permission.
-	Title string `json:"title"`
-	// Name of the tool that needs the permission.
-	ToolName *string `json:"toolName,omitzero"`
-	// Kind of the tool that needs the permission.
-	Kind *ToolKind `json:"kind,omitzero"`
-	// Input of the tool as known so far.
-	Input json.RawMessage `json:"input,omitzero"`
-	// Files that the tool call works on.
-	Locations []ToolLocation `json:"locations,omitzero"`
-	// Preview of the tool call, for example the change that it will make to a file.
-	Content []ToolContent `json:"content,omitzero"`
-	// Decisions to choose from.
-	Options []PermissionOption `json:"options" zero:"[]"`
-}
-
-func (v *PermissionRequested) GetType() string { return v.Type }
-
-func (v *PermissionRequested) GetSeq() int64 { return v.Seq }
-
-func (v *PermissionRequested) UnmarshalJSON(data []byte) error {
-	return decodeFields(data, v)
-}
-
-// PermissionOption: A decision that a user can make about a permission request.
-type PermissionOption struct {
-	// ID of an answer that can be chosen. Unique within the question or permission request.
-	OptionID string `json:"optionId"`
-	// Label of the option.
-	Name string `json:"name"`
-	// Effect of the option: allow or reject, this time or always. Values: `allow_once`, `allow_always`, `reject_once`, `reject_always`.
-	Kind string `json:"kind"`
-}
-
-// QuestionAnswered: A question was answered or dismissed.
-type QuestionAnswered struct {
-	// Always `question_answered`.
-	Type string `json:"type" zero:"question_answered"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Turn ID, assigned by the gateway.
-	TurnID string `json:"turnId"`
-	// The question.
-	RequestID string `json:"requestId"`
-	// Answers by the names of the question's `fields`, or `{"optionId": …}` if an option was chosen. Absent if dismissed.
-	Answers map[string]any `json:"answers,omitzero"`
-	// True if the question was declined, or ended without an answer.
-	Dismissed bool `json:"dismissed"`
-	// User who answered the question or stopped the turn; `system` if the question ended for another reason.
-	UserID string `json:"userId"`
-}
-
-func (v *QuestionAnswered) GetType() string { return v.Type }
-
-func (v *QuestionAnswered) GetSeq() int64 { return v.Seq }
-
-// ApprovalResolved: A permission request was granted or rejected.
-type ApprovalResolved struct {
-	// Always `approval_resolved`.
-	Type string `json:"type" zero:"approval_resolved"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Turn ID, assigned by the gateway.
-	TurnID string `json:"turnId"`
-	// The permission request.
-	RequestID string `json:"requestId"`
-	// The chosen option. Absent if the request was dismissed.
-	OptionID *string `json:"optionId,omitzero"`
-	// True if the permission was granted.
-	Approved bool `json:"approved"`
-	// User who decided or stopped the turn; `system` if the request ended for another reason.
-	UserID string `json:"userId"`
-	// True if the policy of the turn, for example that of an automation, has decided in the name of the user.
-	ByPolicy *bool `json:"byPolicy,omitzero"`
-}
-
-func (v *ApprovalResolved) GetType() string { return v.Type }
-
-func (v *ApprovalResolved) GetSeq() int64 { return v.Seq }
 
 // TerminalStream: A chunk of terminal output.
 type TerminalStream struct {
@@ -3397,73 +3652,6 @@ func (v *SandboxRemoved) GetType() string { return v.Type }
 
 func (v *SandboxRemoved) GetSeq() int64 { return v.Seq }
 
-// SandboxLimitExceeded: The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with
-// `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again.
-//
-// The whole sandbox is killed if temporary files are the cause, or at the fourth time within 10 seconds.
-type SandboxLimitExceeded struct {
-	// Always `sandbox.limit_exceeded`.
-	Type string `json:"type" zero:"sandbox.limit_exceeded"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// The running turn. Absent if a program in the background has exceeded the limit between turns.
-	TurnID *string `json:"turnId,omitzero"`
-	//   - `processes`: processes and threads.
-	//   - `memory`: memory of the processes, and temporary files. The limit is lower while the sessions of a gateway use up its memory.
-	//   - `disk`: the session has written to a disk whose free space is below the reserve.
-	Resource string `json:"resource"`
-	// Maximum number of processes and threads, maximum bytes of memory, or bytes that must stay free on the disk.
-	Limit int64 `json:"limit"`
-	//   - `program`: one program was killed, with those that it had started.
-	//   - `sandbox`: all programs were killed, including the agent, and the temporary files were deleted.
-	//   - `nothing`: the program that wrote to the disk had already finished.
-	Killed string `json:"killed"`
-	// Name that the killed program had given itself. Present if `killed` is `program`.
-	Program *string `json:"program,omitzero"`
-	// Setting that changes the limit: a variable such as `SANDBOX_MEMORY`, or a field of the agent's entry such as `sandbox.memory`.
-	Setting string `json:"setting"`
-	// Explanation of all this for users.
-	Message string `json:"message"`
-}
-
-func (v *SandboxLimitExceeded) GetType() string { return v.Type }
-
-func (v *SandboxLimitExceeded) GetSeq() int64 { return v.Seq }
-
-// PlanUpdated: The agent's plan changed.
-type PlanUpdated struct {
-	// Always `plan.updated`.
-	Type string `json:"type" zero:"plan.updated"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Turn ID, assigned by the gateway.
-	TurnID string `json:"turnId"`
-	// All steps of the plan. They replace the earlier plan.
-	Entries []PlanEntry `json:"entries" zero:"[]"`
-}
-
-func (v *PlanUpdated) GetType() string { return v.Type }
-
-func (v *PlanUpdated) GetSeq() int64 { return v.Seq }
-
-// PlanEntry: A step of the agent's plan.
-type PlanEntry struct {
-	// Description of the step.
-	Content string `json:"content"`
-	// Importance of the step. Values: `high`, `medium`, `low`.
-	Priority string `json:"priority"`
-	// Progress of the step. Values: `pending`, `in_progress`, `completed`.
-	Status string `json:"status"`
-}
-
 // CommandsUpdated: The commands that the agent understands changed.
 type CommandsUpdated struct {
 	// Always `commands.updated`.
@@ -3490,95 +3678,6 @@ type AgentCommand struct {
 	Description string `json:"description"`
 	// Description of the text that the command expects after its name.
 	Hint *string `json:"hint,omitzero"`
-}
-
-// SettingsUpdated: The agent's modes, options or sign-in state changed. Always carries all of them. `set_mode` and `set_option` change them.
-type SettingsUpdated struct {
-	// Always `settings.updated`.
-	Type string `json:"type" zero:"settings.updated"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Available modes and the current one; null if the agent has no modes or has not reported any yet.
-	Modes *SessionModes `json:"modes"`
-	// All options with their current values.
-	Options []SessionOption `json:"options" zero:"[]"`
-	// Sign-in state. Absent if the agent reports none.
-	Account *AgentAccount `json:"account,omitzero"`
-	// User who made the change. Absent if the agent made it, or if it is the default of a project.
-	UserID *string `json:"userId,omitzero"`
-	// Values that were chosen with this event, also if the agent had them before. The log of a session that is created with settings begins
-	// with such an event, before the agent has reported any.
-	Chosen *SettingValues `json:"chosen,omitzero"`
-	// True if the user has discarded all values that were chosen before.
-	IsReset *bool `json:"isReset,omitzero"`
-}
-
-func (v *SettingsUpdated) GetType() string { return v.Type }
-
-func (v *SettingsUpdated) GetSeq() int64 { return v.Seq }
-
-// SessionModes: The modes that an agent can work in, and the current one.
-type SessionModes struct {
-	// The `modeId` of the current mode.
-	CurrentModeID string `json:"currentModeId"`
-	// All modes of the agent.
-	Available []SessionMode `json:"available" zero:"[]"`
-}
-
-// SessionMode: A mode that an agent can work in.
-type SessionMode struct {
-	// ID of the mode.
-	ModeID string `json:"modeId"`
-	// Label of the mode.
-	Name string `json:"name"`
-	// Explanation of the mode.
-	Description *string `json:"description,omitzero"`
-}
-
-// SessionOption: A configurable option of an agent, for example its model.
-type SessionOption struct {
-	// ID of the option.
-	OptionID string `json:"optionId"`
-	// Label of the option.
-	Name string `json:"name"`
-	// Explanation of the option.
-	Description *string `json:"description,omitzero"`
-	// Purpose of the option: `mode`, `model`, `model_config`, `thought_level`, or a custom name that begins with `_`.
-	Category *string `json:"category,omitzero"`
-	// `select` for one of several `choices`, `boolean` for on or off.
-	Kind string `json:"kind"`
-	// Current value: the `value` of a choice for a `select`, else a boolean.
-	Value any `json:"value"`
-	// Possible values of a `select`.
-	Choices []SessionOptionChoice `json:"choices,omitzero"`
-}
-
-// SessionOptionChoice: A value that an option can have.
-type SessionOptionChoice struct {
-	// Value to set the option to.
-	Value string `json:"value"`
-	// Label of the choice.
-	Name string `json:"name"`
-	// Explanation of the choice.
-	Description *string `json:"description,omitzero"`
-	// Group heading for this choice.
-	Group *string `json:"group,omitzero"`
-}
-
-// AgentAccount: Sign-in state of an agent, as the agent reports it. A provider may still reject the key of an agent that is signed in.
-type AgentAccount struct {
-	// False if the agent has neither a key nor a sign-in.
-	SignedIn bool `json:"signedIn"`
-	// The agent's name for its kind of sign-in, for example `ChatGPT Plus` or `Anthropic API key`.
-	Method *string `json:"method,omitzero"`
-	// Email address of the account.
-	Email *string `json:"email,omitzero"`
-	// Organization of the account.
-	Organization *string `json:"organization,omitzero"`
 }
 
 // UsageUpdated: Usage of the turn so far.
@@ -3674,343 +3773,6 @@ func (v *FileChanged) GetType() string { return v.Type }
 
 func (v *FileChanged) GetSeq() int64 { return v.Seq }
 
-// FileBaseline: Version of a file that no separate event has reported, because the file was placed in the workspace outside of a turn. Its number is
-// one less than `iteration`, or `iteration` if the file was deleted.
-type FileBaseline struct {
-	// Size in bytes.
-	Size int64 `json:"size"`
-	// SHA-256 hash of the content.
-	Hash string `json:"hash"`
-	// Type of a version of a file. Absent if the gateway has not recorded it; the version is then a regular file, executable or not.
-	//
-	//   - `file`: a regular file that is not executable.
-	//   - `executable`: a regular file that its owner may run.
-	//   - `link`: a symbolic link. The content of the version is its target, which is never followed.
-	Mode *FileMode `json:"mode,omitzero"`
-}
-
-// AgentStarting: The agent is still starting. Sent about once a second while the agent's program writes to its standard error, less
-// often the longer the start takes, and occasionally while the program is silent.
-type AgentStarting struct {
-	// Always `agent.starting`.
-	Type string `json:"type" zero:"agent.starting"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Turn that waits for the agent. Absent if none does.
-	TurnID *string `json:"turnId,omitzero"`
-	// Time since the start began, in milliseconds.
-	ElapsedMs int64 `json:"elapsedMs"`
-	// Newest lines that the program has written to its standard error since the last event of this type, without secrets
-	// and paths. Absent if it has written none. While the gateway installs the program, the progress of that.
-	Output *string `json:"output,omitzero"`
-	// True if the start has not begun, because the gateway runs its maximum number of agents, or because the session has no worker.
-	// `output` then says so. Another event of this type follows when the reason changes, and when the start begins.
-	//
-	// A waiting turn can be stopped, and its session is `activating`. Drains, restarts and the time limits of automations treat it as a
-	// running turn, but `startMs` begins after the wait. The gateway shares its agents by these rules:
-	//
-	//   - Agent programs count towards the limit, also when they are tested or draft a text. Language models, agents on Podium, demo agents, sign-ins and terminals do not count.
-	//   - The least recently used idle agent is stopped first, unless it has background work.
-	//   - The tenant with the fewest working agents is next. Within a tenant, people come first, and among them the one with the fewest agents.
-	//   - Comparisons, reviews and automations together get at most three quarters of the limit, and at least one agent.
-	//   - Between two of its queued turns, a session gives way to a tenant that has no agent, or at least two fewer.
-	//   - An agent that has waited 30 minutes for an answer, or has had only background work for that long, is stopped if another one needs its place. Its turn then fails. A comparison, review or automation never ends a person's turn.
-	//   - If an agent calls another session on the same gateway, that turn runs beyond the limit once a result of the agent's tools has named its `turnId`. Such turns run one at a time, and so do the turns that they call. Deeper calls wait.
-	//   - If no agent could start for an hour, the turns that have waited so long fail with `AGENT_UNAVAILABLE`.
-	IsWaiting *bool `json:"isWaiting,omitzero"`
-	// Labels of the worker for which the turn waits, because the cluster has no such worker; empty if any would do. Absent if it waits for
-	// another agent to finish, or does not wait.
-	WorkerLabels []string `json:"workerLabels,omitzero"`
-}
-
-func (v *AgentStarting) GetType() string { return v.Type }
-
-func (v *AgentStarting) GetSeq() int64 { return v.Seq }
-
-// AgentRetrying: The agent waits before it sends a request to its model again. The session stays `running`, and the turn can be steered and stopped.
-// Sent before each wait. The turn fails if the endpoint has not answered the request within `modelRetryTime`.
-type AgentRetrying struct {
-	// Always `agent.retrying`.
-	Type string `json:"type" zero:"agent.retrying"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Turn ID, assigned by the gateway.
-	TurnID string `json:"turnId"`
-	// Cause of the wait.
-	//
-	//   - `overloaded`: the endpoint is overloaded or temporarily unavailable.
-	//   - `rate_limited`: the agent's key has reached a rate limit.
-	Reason string `json:"reason"`
-	// Time at which the agent sends its request again, in Unix milliseconds.
-	RetryAt int64 `json:"retryAt"`
-	// Explanation given by the endpoint. Absent if it gave none.
-	Message *string `json:"message,omitzero"`
-}
-
-func (v *AgentRetrying) GetType() string { return v.Type }
-
-func (v *AgentRetrying) GetSeq() int64 { return v.Seq }
-
-// QueueUpdated: A user changed the text of a queued turn, moved it, or withdrew it.
-type QueueUpdated struct {
-	// Always `queue.updated`.
-	Type string `json:"type" zero:"queue.updated"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// IDs of the queued turns after the change, in the order in which they will run.
-	Order []string `json:"order" zero:"[]"`
-	// The turn whose text was changed. Absent if no text was changed.
-	Changed *ChangedTurn `json:"changed,omitzero"`
-	// The turn that was withdrawn. Absent if none was.
-	Withdrawn *string `json:"withdrawn,omitzero"`
-	// User who made the change.
-	UserID string `json:"userId"`
-}
-
-func (v *QueueUpdated) GetType() string { return v.Type }
-
-func (v *QueueUpdated) GetSeq() int64 { return v.Seq }
-
-// ChangedTurn: New text of a queued turn.
-type ChangedTurn struct {
-	// Turn ID, assigned by the gateway.
-	TurnID string `json:"turnId"`
-	// The new prompt.
-	Text string `json:"text"`
-}
-
-// FilesSkipped: The turn changed files whose versions could not be stored. The next turn stores them if it can.
-type FilesSkipped struct {
-	// Always `files_skipped`.
-	Type string `json:"type" zero:"files_skipped"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Turn ID, assigned by the gateway.
-	TurnID string `json:"turnId"`
-	// Number of files, as far as they were counted.
-	Count int64 `json:"count"`
-	// Reason why versions of files were not stored.
-	//
-	//   - `files`: the workspace has more than `workspaceFiles` files, or more than twice as many folders.
-	//   - `bytes`: the turn changed more than `turnVersionBytes`.
-	//   - `unreadable`: the gateway has no permission to read the files, or they are sparse files with more than 1 GiB of holes.
-	//   - `storage`: the versions could not be written, for example because the disk is full.
-	//   - `stopped`: the turn was stopped or the gateway shut down before all files were checked.
-	Reason SkippedReason `json:"reason"`
-}
-
-func (v *FilesSkipped) GetType() string { return v.Type }
-
-func (v *FilesSkipped) GetSeq() int64 { return v.Seq }
-
-// SubagentText: A chunk of text written by a sub-agent. It is not part of the turn's answer: `finalText` and the history omit it.
-type SubagentText struct {
-	// Always `subagent.text`.
-	Type string `json:"type" zero:"subagent.text"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Turn ID, assigned by the gateway.
-	TurnID string `json:"turnId"`
-	// Tool call that started the sub-agent, as in `tool_call_start`.
-	ParentToolCallID string `json:"parentToolCallId"`
-	// `message` for text that the sub-agent writes, `thought` for its reasoning.
-	Kind string `json:"kind"`
-	// Text to append to the sub-agent's message or reasoning.
-	Text string `json:"text"`
-}
-
-func (v *SubagentText) GetType() string { return v.Type }
-
-func (v *SubagentText) GetSeq() int64 { return v.Seq }
-
-// AgentNotice: The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.
-// A notice from outside of a turn is sent in the next turn.
-type AgentNotice struct {
-	// Always `agent.notice`.
-	Type string `json:"type" zero:"agent.notice"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Turn ID, assigned by the gateway.
-	TurnID string `json:"turnId"`
-	// Importance of the notice. An `error` does not end the turn. Values: `info`, `warning`, `error`.
-	Severity string `json:"severity"`
-	// Summary in plain text.
-	Title string `json:"title"`
-	// Details or advice in plain text.
-	Description *string `json:"description,omitzero"`
-	// Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-	// connection, and `description` explains how it can be permitted. A turn has one such notice for each of at most five hosts, and one
-	// without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
-	// the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
-	Code *string `json:"code,omitzero"`
-	// The destination of a rejected connection, as `host:port`.
-	Host *string `json:"host,omitzero"`
-	// True if members could permit `host` when it was rejected. The host grants of the session say whether the caller can do so now.
-	IsGrantable *bool `json:"isGrantable,omitzero"`
-	// With `LEFT_OUT`: the parts that somebody can accept. Absent if there are none.
-	Consent *TrustRequest `json:"consent,omitzero"`
-}
-
-func (v *AgentNotice) GetType() string { return v.Type }
-
-func (v *AgentNotice) GetSeq() int64 { return v.Seq }
-
-// TrustRequest: The parts of a repository that stay unused until somebody accepts them. To accept, update the repository with `acceptance`.
-//
-// Without consent, the first turn has an `agent.notice` with the code `LEFT_OUT`, whose `consent` is such a request. The gateway keeps the
-// files out of the working tree with a sparse checkout.
-//
-// A pull request gets the settings of its base, or those of the default branch if the gateway cannot ask the server for the base. In a
-// fork's pull request, `package.json` keeps the base's version if the base's hooks or MCP servers use npm, and likewise for `make` and
-// `uv`. A symlink in the place of a folder of settings stays out even after the rest was accepted.
-type TrustRequest struct {
-	// ID of a registered repository, assigned by the gateway.
-	RepositoryID string `json:"repositoryId"`
-	// The most important files: settings first, then the scripts that they run.
-	Files []ProgramFile `json:"files" zero:"[]"`
-	// Number of further files.
-	MoreFiles int64 `json:"moreFiles"`
-	// Saved commands of the repository that would run the code of a fork's pull request without a sandbox.
-	Commands []string `json:"commands" zero:"[]"`
-	// Fields for the `PATCH` of the repository. Running agents use the accepted files from their next turn.
-	Acceptance TrustRequestAcceptance `json:"acceptance"`
-}
-
-// ProgramFile: A file of a repository by which an agent or git would start programs, skip questions or use another model.
-type ProgramFile struct {
-	// Path within the repository.
-	Path string `json:"path"`
-	// Its settings or its lines, as plain text. For a pull request, those that it adds begin with `+`, and those that it removes with `-`.
-	Lines []string `json:"lines" zero:"[]"`
-	// True if the file has more or longer lines than `lines` shows.
-	IsShortened *bool `json:"isShortened,omitzero"`
-}
-
-// TrustRequestAcceptance: Fields for the `PATCH` of the repository. Running agents use the accepted files from their next turn.
-type TrustRequestAcceptance struct {
-	// Present if the request is about the repository's own branches.
-	IsTrusted *bool `json:"isTrusted,omitzero"`
-	// Present if the request is about a pull request.
-	AcceptedVersions []string `json:"acceptedVersions,omitzero"`
-}
-
-// ContextRestored: Reports whether a newly started agent knows the session's earlier conversation. Sent in the agent's first turn, before
-// its output. Not sent if there is no earlier conversation.
-type ContextRestored struct {
-	// Always `context.restored`.
-	Type string `json:"type" zero:"context.restored"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Turn ID, assigned by the gateway.
-	TurnID string `json:"turnId"`
-	// Source of the agent's knowledge about the conversation.
-	//
-	//   - `loaded`: the agent has reopened its former session, including its own work there.
-	//   - `retold`: the agent has a new session, and its prompt includes the newest messages of the conversation.
-	//   - `lost`: the agent does not know the conversation.
-	How string `json:"how"`
-	// Number of messages included in the prompt; 0 unless `how` is `retold`.
-	Messages int64 `json:"messages"`
-	// Number of older messages that the agent did not receive because they exceed `retoldBytes`. Absent if `how` is
-	// `loaded`, or if the log could not be read.
-	LeftOut *int64 `json:"leftOut,omitzero"`
-	// Reason why the agent did not reopen its former session, or why the conversation is lost.
-	Reason *string `json:"reason,omitzero"`
-	// True if `how` is `lost` because a user has asked for that: see `conversation.started`. Absent otherwise.
-	IsIntended *bool `json:"isIntended,omitzero"`
-}
-
-func (v *ContextRestored) GetType() string { return v.Type }
-
-func (v *ContextRestored) GetSeq() int64 { return v.Seq }
-
-// MCPServerFailed: An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. Also sent
-// later if the gateway cannot reconnect a server or renew its token. A model agent tries the server again in each turn, an agent program
-// at its next start.
-type MCPServerFailed struct {
-	// Always `mcp_server.failed`.
-	Type string `json:"type" zero:"mcp_server.failed"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Turn ID, assigned by the gateway.
-	TurnID string `json:"turnId"`
-	// Name of the server.
-	Name string `json:"name"`
-	// Cause of the failure.
-	Reason string `json:"reason"`
-	// True if the session's creator has to connect the server by OAuth. Absent otherwise.
-	NeedsConnection *bool `json:"needsConnection,omitzero"`
-}
-
-func (v *MCPServerFailed) GetType() string { return v.Type }
-
-func (v *MCPServerFailed) GetSeq() int64 { return v.Seq }
-
-// FileRestored: A user restored a file to an earlier version, by itself or with the whole session. See `session_rewound`.
-type FileRestored struct {
-	// Always `file_restored`.
-	Type string `json:"type" zero:"file_restored"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Path relative to the session's workspace, with `/` as separator. Requests fail with `PATH_OUTSIDE_WORKSPACE` if the
-	// path is absolute, contains a `..` segment or NUL, or leads out of the workspace through a symlink.
-	Path string `json:"path"`
-	// Number of the new version, which has the content of the earlier one. For a deleted file, its last version.
-	Iteration int64 `json:"iteration"`
-	// Size in bytes; 0 for a deleted file.
-	Size int64 `json:"size"`
-	// SHA-256 hash of this version. For a deleted file, that of its last version.
-	Hash string `json:"hash"`
-	// Type of this version. Absent for a deleted file.
-	Mode *FileMode `json:"mode,omitzero"`
-	// Kind of change. A file is deleted if it did not exist at that time. Values: `created`, `modified`, `deleted`.
-	Change string `json:"change"`
-	// Version before this change. Present if no event has reported it.
-	Baseline *FileBaseline `json:"baseline,omitzero"`
-	// User who restored the file.
-	UserID string `json:"userId"`
-}
-
-func (v *FileRestored) GetType() string { return v.Type }
-
-func (v *FileRestored) GetSeq() int64 { return v.Seq }
-
 // FileSaved: A user saved a file of the workspace. The event belongs to no turn, but can occur during one.
 type FileSaved struct {
 	// Always `file_saved`.
@@ -4044,61 +3806,33 @@ func (v *FileSaved) GetType() string { return v.Type }
 
 func (v *FileSaved) GetSeq() int64 { return v.Seq }
 
-// SessionRewound: A user rewound turns. The events after `afterSeq` and before this one no longer belong to the conversation, and `get_history` omits
-// them. A `file_restored` follows for each file that has changed since.
-type SessionRewound struct {
-	// Always `session_rewound`.
-	Type string `json:"type" zero:"session_rewound"`
+// FilesSkipped: The turn changed files whose versions could not be stored. The next turn stores them if it can.
+type FilesSkipped struct {
+	// Always `files_skipped`.
+	Type string `json:"type" zero:"files_skipped"`
 	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
 	SessionID string `json:"sessionId"`
 	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
 	Seq int64 `json:"seq"`
 	// Time of the event, in Unix milliseconds.
 	Ts int64 `json:"ts"`
-	// First turn that was rewound.
-	FromTurnID string `json:"fromTurnId"`
-	// `seq` of the last event before that turn; 0 if there is none.
-	AfterSeq int64 `json:"afterSeq"`
-	// Number of files that keep their content, because the earlier one is unknown or not stored. Absent if there are none.
-	FilesLeft *int64 `json:"filesLeft,omitzero"`
-	// Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`.
-	PathsLeft []string `json:"pathsLeft,omitzero"`
-	// Checkpoint that the repository of the workspace is restored to. Absent if the turn had none. If git fails, `checkpoint.failed` follows.
-	Checkpoint *string `json:"checkpoint,omitzero"`
-	// User who rewound the turns.
-	UserID string `json:"userId"`
+	// Turn ID, assigned by the gateway.
+	TurnID string `json:"turnId"`
+	// Number of files, as far as they were counted.
+	Count int64 `json:"count"`
+	// Reason why versions of files were not stored.
+	//
+	//   - `files`: the workspace has more than `workspaceFiles` files, or more than twice as many folders.
+	//   - `bytes`: the turn changed more than `turnVersionBytes`.
+	//   - `unreadable`: the gateway has no permission to read the files, or they are sparse files with more than 1 GiB of holes.
+	//   - `storage`: the versions could not be written, for example because the disk is full.
+	//   - `stopped`: the turn was stopped or the gateway shut down before all files were checked.
+	Reason SkippedReason `json:"reason"`
 }
 
-func (v *SessionRewound) GetType() string { return v.Type }
+func (v *FilesSkipped) GetType() string { return v.Type }
 
-func (v *SessionRewound) GetSeq() int64 { return v.Seq }
-
-// ConversationStarted: A user started a new conversation. The agent knows none of the turns before this event, which `get_history` still returns. A rewind of
-// one of those turns continues its conversation, with the agent that the session has at the time of the rewind.
-type ConversationStarted struct {
-	// Always `conversation.started`.
-	Type string `json:"type" zero:"conversation.started"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Agent type of the session from this event on.
-	AgentType string `json:"agentType"`
-	// Agent type of the session before this event. Absent if it is the same.
-	PreviousAgentType *string `json:"previousAgentType,omitzero"`
-	// Present if the agent takes over a paused session: the reason of the pause. Values: `usageLimit`, `signIn`, `credits`.
-	TakesOver *string `json:"takesOver,omitzero"`
-	// Summary that the agent receives. Absent if there is none.
-	Summary *string `json:"summary,omitzero"`
-	// User who started the conversation.
-	UserID string `json:"userId"`
-}
-
-func (v *ConversationStarted) GetType() string { return v.Type }
-
-func (v *ConversationStarted) GetSeq() int64 { return v.Seq }
+func (v *FilesSkipped) GetSeq() int64 { return v.Seq }
 
 // CheckpointCreated: The gateway has stored the state of the workspace's repository: HEAD, branch, index, and all files that git does not ignore. Only sent
 // for workspaces that are git repositories.
@@ -4299,32 +4033,6 @@ func (v *CommitCreated) GetType() string { return v.Type }
 
 func (v *CommitCreated) GetSeq() int64 { return v.Seq }
 
-// CommitDelivered: A user has brought a commit into the repository's folder, or pushed it. A rewind does not undo that.
-type CommitDelivered struct {
-	// Always `commit.delivered`.
-	Type string `json:"type" zero:"commit.delivered"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// Full hash of a commit or tree.
-	Commit string `json:"commit"`
-	// Way of the delivery; see `DeliveryKind`. Values: `branch`, `merge`, `apply`, `push`.
-	How string `json:"how"`
-	// Branch that has the commit now. Absent for `apply`.
-	Branch *string `json:"branch,omitzero"`
-	// User who delivered the commit.
-	UserID string `json:"userId"`
-	// `gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation.
-	DoneBy *string `json:"doneBy,omitzero"`
-}
-
-func (v *CommitDelivered) GetType() string { return v.Type }
-
-func (v *CommitDelivered) GetSeq() int64 { return v.Seq }
-
 // BranchUpdated: A user has updated the session's branch from another one, or has continued or aborted an unfinished operation of git.
 type BranchUpdated struct {
 	// Always `branch.updated`.
@@ -4353,6 +4061,32 @@ func (v *BranchUpdated) GetType() string { return v.Type }
 
 func (v *BranchUpdated) GetSeq() int64 { return v.Seq }
 
+// CommitDelivered: A user has brought a commit into the repository's folder, or pushed it. A rewind does not undo that.
+type CommitDelivered struct {
+	// Always `commit.delivered`.
+	Type string `json:"type" zero:"commit.delivered"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// Full hash of a commit or tree.
+	Commit string `json:"commit"`
+	// Way of the delivery; see `DeliveryKind`. Values: `branch`, `merge`, `apply`, `push`.
+	How string `json:"how"`
+	// Branch that has the commit now. Absent for `apply`.
+	Branch *string `json:"branch,omitzero"`
+	// User who delivered the commit.
+	UserID string `json:"userId"`
+	// `gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation.
+	DoneBy *string `json:"doneBy,omitzero"`
+}
+
+func (v *CommitDelivered) GetType() string { return v.Type }
+
+func (v *CommitDelivered) GetSeq() int64 { return v.Seq }
+
 // PullRequestUpdated: The session's pull request was created or found, or one of its fields has changed.
 type PullRequestUpdated struct {
 	// Always `pull_request.updated`.
@@ -4370,6 +4104,336 @@ type PullRequestUpdated struct {
 func (v *PullRequestUpdated) GetType() string { return v.Type }
 
 func (v *PullRequestUpdated) GetSeq() int64 { return v.Seq }
+
+// ProcessStarted: The gateway has started a command in the workspace.
+type ProcessStarted struct {
+	// Always `process.started`.
+	Type string `json:"type" zero:"process.started"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// ID of a process that the gateway runs for a session.
+	ProcessID string `json:"processId"`
+	// `setup` is the `setupCommand` of the session's repository. The first turn waits for it.
+	Purpose string `json:"purpose"`
+	// The command line.
+	Command string `json:"command"`
+}
+
+func (v *ProcessStarted) GetType() string { return v.Type }
+
+func (v *ProcessStarted) GetSeq() int64 { return v.Seq }
+
+// ProcessOutput: Output of a running command, without secrets.
+type ProcessOutput struct {
+	// Always `process.output`.
+	Type string `json:"type" zero:"process.output"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// ID of a process that the gateway runs for a session.
+	ProcessID string `json:"processId"`
+	// Next part of the standard output and standard error.
+	Data string `json:"data"`
+}
+
+func (v *ProcessOutput) GetType() string { return v.Type }
+
+func (v *ProcessOutput) GetSeq() int64 { return v.Seq }
+
+// ProcessExited: A command of `process.started` has ended.
+type ProcessExited struct {
+	// Always `process.exited`.
+	Type string `json:"type" zero:"process.exited"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// ID of a process that the gateway runs for a session.
+	ProcessID string `json:"processId"`
+	// Exit code; null if the command was killed or could not be started.
+	ExitCode *int64 `json:"exitCode"`
+	// Reason why there is no exit code.
+	Message *string `json:"message,omitzero"`
+}
+
+func (v *ProcessExited) GetType() string { return v.Type }
+
+func (v *ProcessExited) GetSeq() int64 { return v.Seq }
+
+// AgentNotice: The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.
+// A notice from outside of a turn is sent in the next turn.
+type AgentNotice struct {
+	// Always `agent.notice`.
+	Type string `json:"type" zero:"agent.notice"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// Turn ID, assigned by the gateway.
+	TurnID string `json:"turnId"`
+	// Importance of the notice. An `error` does not end the turn. Values: `info`, `warning`, `error`.
+	Severity string `json:"severity"`
+	// Summary in plain text.
+	Title string `json:"title"`
+	// Details or advice in plain text.
+	Description *string `json:"description,omitzero"`
+	// Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
+	// connection, and `description` explains how it can be permitted. A turn has one such notice for each of at most five hosts, and one
+	// without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
+	// the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
+	Code *string `json:"code,omitzero"`
+	// The destination of a rejected connection, as `host:port`.
+	Host *string `json:"host,omitzero"`
+	// True if members could permit `host` when it was rejected. The host grants of the session say whether the caller can do so now.
+	IsGrantable *bool `json:"isGrantable,omitzero"`
+	// With `LEFT_OUT`: the parts that somebody can accept. Absent if there are none.
+	Consent *TrustRequest `json:"consent,omitzero"`
+}
+
+func (v *AgentNotice) GetType() string { return v.Type }
+
+func (v *AgentNotice) GetSeq() int64 { return v.Seq }
+
+// TrustRequest: The parts of a repository that stay unused until somebody accepts them. To accept, update the repository with `acceptance`.
+//
+// Without consent, the first turn has an `agent.notice` with the code `LEFT_OUT`, whose `consent` is such a request. The gateway keeps the
+// files out of the working tree with a sparse checkout.
+//
+// A pull request gets the settings of its base, or those of the default branch if the gateway cannot ask the server for the base. In a
+// fork's pull request, `package.json` keeps the base's version if the base's hooks or MCP servers use npm, and likewise for `make` and
+// `uv`. A symlink in the place of a folder of settings stays out even after the rest was accepted.
+type TrustRequest struct {
+	// ID of a registered repository, assigned by the gateway.
+	RepositoryID string `json:"repositoryId"`
+	// The most important files: settings first, then the scripts that they run.
+	Files []ProgramFile `json:"files" zero:"[]"`
+	// Number of further files.
+	MoreFiles int64 `json:"moreFiles"`
+	// Saved commands of the repository that would run the code of a fork's pull request without a sandbox.
+	Commands []string `json:"commands" zero:"[]"`
+	// Fields for the `PATCH` of the repository. Running agents use the accepted files from their next turn.
+	Acceptance TrustRequestAcceptance `json:"acceptance"`
+}
+
+// ProgramFile: A file of a repository by which an agent or git would start programs, skip questions or use another model.
+type ProgramFile struct {
+	// Path within the repository.
+	Path string `json:"path"`
+	// Its settings or its lines, as plain text. For a pull request, those that it adds begin with `+`, and those that it removes with `-`.
+	Lines []string `json:"lines" zero:"[]"`
+	// True if the file has more or longer lines than `lines` shows.
+	IsShortened *bool `json:"isShortened,omitzero"`
+}
+
+// TrustRequestAcceptance: Fields for the `PATCH` of the repository. Running agents use the accepted files from their next turn.
+type TrustRequestAcceptance struct {
+	// Present if the request is about the repository's own branches.
+	IsTrusted *bool `json:"isTrusted,omitzero"`
+	// Present if the request is about a pull request.
+	AcceptedVersions []string `json:"acceptedVersions,omitzero"`
+}
+
+// AgentRetrying: The agent waits before it sends a request to its model again. The session stays `running`, and the turn can be steered and stopped.
+// Sent before each wait. The turn fails if the endpoint has not answered the request within `modelRetryTime`.
+type AgentRetrying struct {
+	// Always `agent.retrying`.
+	Type string `json:"type" zero:"agent.retrying"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// Turn ID, assigned by the gateway.
+	TurnID string `json:"turnId"`
+	// Cause of the wait.
+	//
+	//   - `overloaded`: the endpoint is overloaded or temporarily unavailable.
+	//   - `rate_limited`: the agent's key has reached a rate limit.
+	Reason string `json:"reason"`
+	// Time at which the agent sends its request again, in Unix milliseconds.
+	RetryAt int64 `json:"retryAt"`
+	// Explanation given by the endpoint. Absent if it gave none.
+	Message *string `json:"message,omitzero"`
+}
+
+func (v *AgentRetrying) GetType() string { return v.Type }
+
+func (v *AgentRetrying) GetSeq() int64 { return v.Seq }
+
+// AgentStarting: The agent is still starting. Sent about once a second while the agent's program writes to its standard error, less
+// often the longer the start takes, and occasionally while the program is silent.
+type AgentStarting struct {
+	// Always `agent.starting`.
+	Type string `json:"type" zero:"agent.starting"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// Turn that waits for the agent. Absent if none does.
+	TurnID *string `json:"turnId,omitzero"`
+	// Time since the start began, in milliseconds.
+	ElapsedMs int64 `json:"elapsedMs"`
+	// Newest lines that the program has written to its standard error since the last event of this type, without secrets
+	// and paths. Absent if it has written none. While the gateway installs the program, the progress of that.
+	Output *string `json:"output,omitzero"`
+	// True if the start has not begun, because the gateway runs its maximum number of agents, or because the session has no worker.
+	// `output` then says so. Another event of this type follows when the reason changes, and when the start begins.
+	//
+	// A waiting turn can be stopped, and its session is `activating`. Drains, restarts and the time limits of automations treat it as a
+	// running turn, but `startMs` begins after the wait. The gateway shares its agents by these rules:
+	//
+	//   - Agent programs count towards the limit, also when they are tested or draft a text. Language models, agents on Podium, demo agents, sign-ins and terminals do not count.
+	//   - The least recently used idle agent is stopped first, unless it has background work.
+	//   - The tenant with the fewest working agents is next. Within a tenant, people come first, and among them the one with the fewest agents.
+	//   - Comparisons, reviews and automations together get at most three quarters of the limit, and at least one agent.
+	//   - Between two of its queued turns, a session gives way to a tenant that has no agent, or at least two fewer.
+	//   - An agent that has waited 30 minutes for an answer, or has had only background work for that long, is stopped if another one needs its place. Its turn then fails. A comparison, review or automation never ends a person's turn.
+	//   - If an agent calls another session on the same gateway, that turn runs beyond the limit once a result of the agent's tools has named its `turnId`. Such turns run one at a time, and so do the turns that they call. Deeper calls wait.
+	//   - If no agent could start for an hour, the turns that have waited so long fail with `AGENT_UNAVAILABLE`.
+	IsWaiting *bool `json:"isWaiting,omitzero"`
+	// Labels of the worker for which the turn waits, because the cluster has no such worker; empty if any would do. Absent if it waits for
+	// another agent to finish, or does not wait.
+	WorkerLabels []string `json:"workerLabels,omitzero"`
+}
+
+func (v *AgentStarting) GetType() string { return v.Type }
+
+func (v *AgentStarting) GetSeq() int64 { return v.Seq }
+
+// ContextRestored: Reports whether a newly started agent knows the session's earlier conversation. Sent in the agent's first turn, before
+// its output. Not sent if there is no earlier conversation.
+type ContextRestored struct {
+	// Always `context.restored`.
+	Type string `json:"type" zero:"context.restored"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// Turn ID, assigned by the gateway.
+	TurnID string `json:"turnId"`
+	// Source of the agent's knowledge about the conversation.
+	//
+	//   - `loaded`: the agent has reopened its former session, including its own work there.
+	//   - `retold`: the agent has a new session, and its prompt includes the newest messages of the conversation.
+	//   - `lost`: the agent does not know the conversation.
+	How string `json:"how"`
+	// Number of messages included in the prompt; 0 unless `how` is `retold`.
+	Messages int64 `json:"messages"`
+	// Number of older messages that the agent did not receive because they exceed `retoldBytes`. Absent if `how` is
+	// `loaded`, or if the log could not be read.
+	LeftOut *int64 `json:"leftOut,omitzero"`
+	// Reason why the agent did not reopen its former session, or why the conversation is lost.
+	Reason *string `json:"reason,omitzero"`
+	// True if `how` is `lost` because a user has asked for that: see `conversation.started`. Absent otherwise.
+	IsIntended *bool `json:"isIntended,omitzero"`
+}
+
+func (v *ContextRestored) GetType() string { return v.Type }
+
+func (v *ContextRestored) GetSeq() int64 { return v.Seq }
+
+// SubagentText: A chunk of text written by a sub-agent. It is not part of the turn's answer: `finalText` and the history omit it.
+type SubagentText struct {
+	// Always `subagent.text`.
+	Type string `json:"type" zero:"subagent.text"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// Turn ID, assigned by the gateway.
+	TurnID string `json:"turnId"`
+	// Tool call that started the sub-agent, as in `tool_call_start`.
+	ParentToolCallID string `json:"parentToolCallId"`
+	// `message` for text that the sub-agent writes, `thought` for its reasoning.
+	Kind string `json:"kind"`
+	// Text to append to the sub-agent's message or reasoning.
+	Text string `json:"text"`
+}
+
+func (v *SubagentText) GetType() string { return v.Type }
+
+func (v *SubagentText) GetSeq() int64 { return v.Seq }
+
+// SandboxLimitExceeded: The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with
+// `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again.
+//
+// The whole sandbox is killed if temporary files are the cause, or at the fourth time within 10 seconds.
+type SandboxLimitExceeded struct {
+	// Always `sandbox.limit_exceeded`.
+	Type string `json:"type" zero:"sandbox.limit_exceeded"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// The running turn. Absent if a program in the background has exceeded the limit between turns.
+	TurnID *string `json:"turnId,omitzero"`
+	//   - `processes`: processes and threads.
+	//   - `memory`: memory of the processes, and temporary files. The limit is lower while the sessions of a gateway use up its memory.
+	//   - `disk`: the session has written to a disk whose free space is below the reserve.
+	Resource string `json:"resource"`
+	// Maximum number of processes and threads, maximum bytes of memory, or bytes that must stay free on the disk.
+	Limit int64 `json:"limit"`
+	//   - `program`: one program was killed, with those that it had started.
+	//   - `sandbox`: all programs were killed, including the agent, and the temporary files were deleted.
+	//   - `nothing`: the program that wrote to the disk had already finished.
+	Killed string `json:"killed"`
+	// Name that the killed program had given itself. Present if `killed` is `program`.
+	Program *string `json:"program,omitzero"`
+	// Setting that changes the limit: a variable such as `SANDBOX_MEMORY`, or a field of the agent's entry such as `sandbox.memory`.
+	Setting string `json:"setting"`
+	// Explanation of all this for users.
+	Message string `json:"message"`
+}
+
+func (v *SandboxLimitExceeded) GetType() string { return v.Type }
+
+func (v *SandboxLimitExceeded) GetSeq() int64 { return v.Seq }
+
+// MCPServerFailed: An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. Also sent
+// later if the gateway cannot reconnect a server or renew its token. A model agent tries the server again in each turn, an agent program
+// at its next start.
+type MCPServerFailed struct {
+	// Always `mcp_server.failed`.
+	Type string `json:"type" zero:"mcp_server.failed"`
+	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
+	SessionID string `json:"sessionId"`
+	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
+	Seq int64 `json:"seq"`
+	// Time of the event, in Unix milliseconds.
+	Ts int64 `json:"ts"`
+	// Turn ID, assigned by the gateway.
+	TurnID string `json:"turnId"`
+	// Name of the server.
+	Name string `json:"name"`
+	// Cause of the failure.
+	Reason string `json:"reason"`
+	// True if the session's creator has to connect the server by OAuth. Absent otherwise.
+	NeedsConnection *bool `json:"needsConnection,omitzero"`
+}
+
+func (v *MCPServerFailed) GetType() string { return v.Type }
+
+func (v *MCPServerFailed) GetSeq() int64 { return v.Seq }
 
 // ComparisonUpdated: A comparison that began in this session was started or has changed. Read the comparison for its results.
 type ComparisonUpdated struct {
@@ -4468,70 +4532,6 @@ type LandingUpdated struct {
 func (v *LandingUpdated) GetType() string { return v.Type }
 
 func (v *LandingUpdated) GetSeq() int64 { return v.Seq }
-
-// ProcessStarted: The gateway has started a command in the workspace.
-type ProcessStarted struct {
-	// Always `process.started`.
-	Type string `json:"type" zero:"process.started"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// ID of a process that the gateway runs for a session.
-	ProcessID string `json:"processId"`
-	// `setup` is the `setupCommand` of the session's repository. The first turn waits for it.
-	Purpose string `json:"purpose"`
-	// The command line.
-	Command string `json:"command"`
-}
-
-func (v *ProcessStarted) GetType() string { return v.Type }
-
-func (v *ProcessStarted) GetSeq() int64 { return v.Seq }
-
-// ProcessOutput: Output of a running command, without secrets.
-type ProcessOutput struct {
-	// Always `process.output`.
-	Type string `json:"type" zero:"process.output"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// ID of a process that the gateway runs for a session.
-	ProcessID string `json:"processId"`
-	// Next part of the standard output and standard error.
-	Data string `json:"data"`
-}
-
-func (v *ProcessOutput) GetType() string { return v.Type }
-
-func (v *ProcessOutput) GetSeq() int64 { return v.Seq }
-
-// ProcessExited: A command of `process.started` has ended.
-type ProcessExited struct {
-	// Always `process.exited`.
-	Type string `json:"type" zero:"process.exited"`
-	// Session ID, assigned by the gateway. For a session of another tenant, requests fail as if it did not exist.
-	SessionID string `json:"sessionId"`
-	// Sequence number of an event in its session's log. Starts at 1, increases by exactly 1 and is never reused.
-	Seq int64 `json:"seq"`
-	// Time of the event, in Unix milliseconds.
-	Ts int64 `json:"ts"`
-	// ID of a process that the gateway runs for a session.
-	ProcessID string `json:"processId"`
-	// Exit code; null if the command was killed or could not be started.
-	ExitCode *int64 `json:"exitCode"`
-	// Reason why there is no exit code.
-	Message *string `json:"message,omitzero"`
-}
-
-func (v *ProcessExited) GetType() string { return v.Type }
-
-func (v *ProcessExited) GetSeq() int64 { return v.Seq }
 
 // StateSnapshot: State of a session as of `lastSeq`. Sent first when a client joins the session or opens its event stream.
 type StateSnapshot struct {

@@ -105,6 +105,8 @@ const schema_08f6aa4f1d9d = {"type":"string","enum":["active","paused"]};
 
 const schema_0f50b12d824e = {"type":"object","properties":{"type":{"type":"string","const":"subagent.text"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"parentToolCallId":{"$ref":"spec://protocol/#/$defs/ToolCallId"},"kind":{"type":"string","enum":["message","thought"]},"text":{"type":"string"}},"required":["type","sessionId","seq","ts","turnId","parentToolCallId","kind","text"]};
 
+const schema_11ea26c3df3c = {"type":"object","required":["type"],"properties":{"type":{"enum":["question_requested","permission_requested","plan.updated","turn_started","turn_stopped","steered","question_answered","approval_resolved","file_restored","session_rewound","conversation.started","session_state","queue.updated","settings.updated","text_delta","turn_complete","turn_error","thinking.start","thinking.progress","thinking.complete","tool_call_start","tool_call_delta","tool_call","tool_call_update","tool_result","tool_error","terminal.stream","terminal.complete","sandbox.provisioning","sandbox.init","sandbox.removed","commands.updated","usage.updated","file_changed","file_saved","files_skipped","checkpoint.created","checkpoint.failed","files_lost","files_unstored","files_stored","changes.discarded","changes.restored","commit.created","branch.updated","commit.delivered","pull_request.updated","process.started","process.output","process.exited","agent.notice","agent.retrying","agent.starting","context.restored","subagent.text","sandbox.limit_exceeded","mcp_server.failed","comparison.updated","review.updated","tests.updated","landing.updated"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/QuestionRequested"},{"$ref":"spec://protocol/#/$defs/PermissionRequested"},{"$ref":"spec://protocol/#/$defs/PlanUpdated"},{"$ref":"spec://protocol/#/$defs/TurnStarted"},{"$ref":"spec://protocol/#/$defs/TurnStopped"},{"$ref":"spec://protocol/#/$defs/Steered"},{"$ref":"spec://protocol/#/$defs/QuestionAnswered"},{"$ref":"spec://protocol/#/$defs/ApprovalResolved"},{"$ref":"spec://protocol/#/$defs/FileRestored"},{"$ref":"spec://protocol/#/$defs/SessionRewound"},{"$ref":"spec://protocol/#/$defs/ConversationStarted"},{"$ref":"spec://protocol/#/$defs/SessionState"},{"$ref":"spec://protocol/#/$defs/QueueUpdated"},{"$ref":"spec://protocol/#/$defs/SettingsUpdated"},{"$ref":"spec://protocol/#/$defs/TextDelta"},{"$ref":"spec://protocol/#/$defs/TurnComplete"},{"$ref":"spec://protocol/#/$defs/TurnError"},{"$ref":"spec://protocol/#/$defs/ThinkingStart"},{"$ref":"spec://protocol/#/$defs/ThinkingProgress"},{"$ref":"spec://protocol/#/$defs/ThinkingComplete"},{"$ref":"spec://protocol/#/$defs/ToolCallStart"},{"$ref":"spec://protocol/#/$defs/ToolCallDelta"},{"$ref":"spec://protocol/#/$defs/ToolCall"},{"$ref":"spec://protocol/#/$defs/ToolCallUpdate"},{"$ref":"spec://protocol/#/$defs/ToolResult"},{"$ref":"spec://protocol/#/$defs/ToolError"},{"$ref":"spec://protocol/#/$defs/TerminalStream"},{"$ref":"spec://protocol/#/$defs/TerminalComplete"},{"$ref":"spec://protocol/#/$defs/SandboxProvisioning"},{"$ref":"spec://protocol/#/$defs/SandboxInit"},{"$ref":"spec://protocol/#/$defs/SandboxRemoved"},{"$ref":"spec://protocol/#/$defs/CommandsUpdated"},{"$ref":"spec://protocol/#/$defs/UsageUpdated"},{"$ref":"spec://protocol/#/$defs/FileChanged"},{"$ref":"spec://protocol/#/$defs/FileSaved"},{"$ref":"spec://protocol/#/$defs/FilesSkipped"},{"$ref":"spec://protocol/#/$defs/CheckpointCreated"},{"$ref":"spec://protocol/#/$defs/CheckpointFailed"},{"$ref":"spec://protocol/#/$defs/FilesLost"},{"$ref":"spec://protocol/#/$defs/FilesUnstored"},{"$ref":"spec://protocol/#/$defs/FilesStored"},{"$ref":"spec://protocol/#/$defs/ChangesDiscarded"},{"$ref":"spec://protocol/#/$defs/ChangesRestored"},{"$ref":"spec://protocol/#/$defs/CommitCreated"},{"$ref":"spec://protocol/#/$defs/BranchUpdated"},{"$ref":"spec://protocol/#/$defs/CommitDelivered"},{"$ref":"spec://protocol/#/$defs/PullRequestUpdated"},{"$ref":"spec://protocol/#/$defs/ProcessStarted"},{"$ref":"spec://protocol/#/$defs/ProcessOutput"},{"$ref":"spec://protocol/#/$defs/ProcessExited"},{"$ref":"spec://protocol/#/$defs/AgentNotice"},{"$ref":"spec://protocol/#/$defs/AgentRetrying"},{"$ref":"spec://protocol/#/$defs/AgentStarting"},{"$ref":"spec://protocol/#/$defs/ContextRestored"},{"$ref":"spec://protocol/#/$defs/SubagentText"},{"$ref":"spec://protocol/#/$defs/SandboxLimitExceeded"},{"$ref":"spec://protocol/#/$defs/McpServerFailed"},{"$ref":"spec://protocol/#/$defs/ComparisonUpdated"},{"$ref":"spec://protocol/#/$defs/ReviewUpdated"},{"$ref":"spec://protocol/#/$defs/TestsUpdated"},{"$ref":"spec://protocol/#/$defs/LandingUpdated"}]};
+
 const schema_187f84f70265 = {"type":"object","properties":{"type":{"type":"string","const":"checkpoint.created"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"moment":{"type":"string","enum":["before_turn","after_turn","other"]},"checkpoint":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"tree":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"head":{"anyOf":[{"$ref":"spec://protocol/#/$defs/GitObjectId"},{"type":"null"}]},"branch":{"type":"string"},"skipped":{"type":"array","items":{"$ref":"spec://protocol/#/$defs/SkippedPath"}},"changedPaths":{"type":"array","items":{"type":"string"}}},"required":["type","sessionId","seq","ts","moment","checkpoint","tree","head"]};
 
 const schema_1b42d76b5456 = {"type":"string","enum":["queued","waiting","working","testing","reviewing","repairing","checking","merging","held","landed","ready","stopped"]};
@@ -146,8 +148,6 @@ const schema_5c9fbe6a3ac8 = {"type":"object","properties":{"type":{"type":"strin
 const schema_63245454dd17 = {"type":"object","properties":{"type":{"type":"string","const":"file_changed"},"sessionId":{"$ref":"spec://protocol/#/$defs/SessionId"},"seq":{"$ref":"spec://protocol/#/$defs/Seq"},"ts":{"$ref":"spec://protocol/#/$defs/UnixMillis"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"path":{"$ref":"spec://protocol/#/$defs/WorkspacePath"},"iteration":{"$ref":"spec://protocol/#/$defs/Iteration"},"size":{"$ref":"spec://protocol/#/$defs/Count"},"hash":{"$ref":"spec://protocol/#/$defs/ContentHash"},"mode":{"$ref":"spec://protocol/#/$defs/FileMode"},"change":{"type":"string","enum":["created","modified","deleted"]},"baseline":{"$ref":"spec://protocol/#/$defs/FileBaseline"},"earlier":{"type":"string","enum":["absent","unknown"]},"formerPermissions":{"type":"integer","minimum":0,"maximum":511}},"required":["type","sessionId","seq","ts","turnId","path","iteration","size","hash","change"]};
 
 const schema_64166388ae46 = {"type":"string","enum":["folder","remote","pull_request"]};
-
-const schema_6979379cf77c = {"type":"object","required":["type"],"properties":{"type":{"enum":["session_state","turn_started","text_delta","turn_complete","turn_stopped","turn_error","steered","thinking.start","thinking.progress","thinking.complete","tool_call_start","tool_call_delta","tool_call","tool_call_update","tool_result","tool_error","question_requested","permission_requested","question_answered","approval_resolved","terminal.stream","terminal.complete","sandbox.provisioning","sandbox.init","sandbox.removed","sandbox.limit_exceeded","plan.updated","commands.updated","settings.updated","usage.updated","file_changed","agent.starting","agent.retrying","queue.updated","files_skipped","subagent.text","agent.notice","context.restored","mcp_server.failed","file_restored","file_saved","session_rewound","conversation.started","checkpoint.created","checkpoint.failed","files_lost","files_unstored","files_stored","changes.discarded","changes.restored","commit.created","commit.delivered","branch.updated","pull_request.updated","comparison.updated","review.updated","tests.updated","landing.updated","process.started","process.output","process.exited"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/SessionState"},{"$ref":"spec://protocol/#/$defs/TurnStarted"},{"$ref":"spec://protocol/#/$defs/TextDelta"},{"$ref":"spec://protocol/#/$defs/TurnComplete"},{"$ref":"spec://protocol/#/$defs/TurnStopped"},{"$ref":"spec://protocol/#/$defs/TurnError"},{"$ref":"spec://protocol/#/$defs/Steered"},{"$ref":"spec://protocol/#/$defs/ThinkingStart"},{"$ref":"spec://protocol/#/$defs/ThinkingProgress"},{"$ref":"spec://protocol/#/$defs/ThinkingComplete"},{"$ref":"spec://protocol/#/$defs/ToolCallStart"},{"$ref":"spec://protocol/#/$defs/ToolCallDelta"},{"$ref":"spec://protocol/#/$defs/ToolCall"},{"$ref":"spec://protocol/#/$defs/ToolCallUpdate"},{"$ref":"spec://protocol/#/$defs/ToolResult"},{"$ref":"spec://protocol/#/$defs/ToolError"},{"$ref":"spec://protocol/#/$defs/QuestionRequested"},{"$ref":"spec://protocol/#/$defs/PermissionRequested"},{"$ref":"spec://protocol/#/$defs/QuestionAnswered"},{"$ref":"spec://protocol/#/$defs/ApprovalResolved"},{"$ref":"spec://protocol/#/$defs/TerminalStream"},{"$ref":"spec://protocol/#/$defs/TerminalComplete"},{"$ref":"spec://protocol/#/$defs/SandboxProvisioning"},{"$ref":"spec://protocol/#/$defs/SandboxInit"},{"$ref":"spec://protocol/#/$defs/SandboxRemoved"},{"$ref":"spec://protocol/#/$defs/SandboxLimitExceeded"},{"$ref":"spec://protocol/#/$defs/PlanUpdated"},{"$ref":"spec://protocol/#/$defs/CommandsUpdated"},{"$ref":"spec://protocol/#/$defs/SettingsUpdated"},{"$ref":"spec://protocol/#/$defs/UsageUpdated"},{"$ref":"spec://protocol/#/$defs/FileChanged"},{"$ref":"spec://protocol/#/$defs/AgentStarting"},{"$ref":"spec://protocol/#/$defs/AgentRetrying"},{"$ref":"spec://protocol/#/$defs/QueueUpdated"},{"$ref":"spec://protocol/#/$defs/FilesSkipped"},{"$ref":"spec://protocol/#/$defs/SubagentText"},{"$ref":"spec://protocol/#/$defs/AgentNotice"},{"$ref":"spec://protocol/#/$defs/ContextRestored"},{"$ref":"spec://protocol/#/$defs/McpServerFailed"},{"$ref":"spec://protocol/#/$defs/FileRestored"},{"$ref":"spec://protocol/#/$defs/FileSaved"},{"$ref":"spec://protocol/#/$defs/SessionRewound"},{"$ref":"spec://protocol/#/$defs/ConversationStarted"},{"$ref":"spec://protocol/#/$defs/CheckpointCreated"},{"$ref":"spec://protocol/#/$defs/CheckpointFailed"},{"$ref":"spec://protocol/#/$defs/FilesLost"},{"$ref":"spec://protocol/#/$defs/FilesUnstored"},{"$ref":"spec://protocol/#/$defs/FilesStored"},{"$ref":"spec://protocol/#/$defs/ChangesDiscarded"},{"$ref":"spec://protocol/#/$defs/ChangesRestored"},{"$ref":"spec://protocol/#/$defs/CommitCreated"},{"$ref":"spec://protocol/#/$defs/CommitDelivered"},{"$ref":"spec://protocol/#/$defs/BranchUpdated"},{"$ref":"spec://protocol/#/$defs/PullRequestUpdated"},{"$ref":"spec://protocol/#/$defs/ComparisonUpdated"},{"$ref":"spec://protocol/#/$defs/ReviewUpdated"},{"$ref":"spec://protocol/#/$defs/TestsUpdated"},{"$ref":"spec://protocol/#/$defs/LandingUpdated"},{"$ref":"spec://protocol/#/$defs/ProcessStarted"},{"$ref":"spec://protocol/#/$defs/ProcessOutput"},{"$ref":"spec://protocol/#/$defs/ProcessExited"}]};
 
 const schema_7435901a9386 = {"type":"string","enum":["skip","queue","allow"]};
 
@@ -8505,8 +8505,8 @@ else {
 if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
-if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "session_state") || (data0 === "turn_started")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_stopped")) || (data0 === "turn_error")) || (data0 === "steered")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "question_requested")) || (data0 === "permission_requested")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "plan.updated")) || (data0 === "commands.updated")) || (data0 === "settings.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "agent.starting")) || (data0 === "agent.retrying")) || (data0 === "queue.updated")) || (data0 === "files_skipped")) || (data0 === "subagent.text")) || (data0 === "agent.notice")) || (data0 === "context.restored")) || (data0 === "mcp_server.failed")) || (data0 === "file_restored")) || (data0 === "file_saved")) || (data0 === "session_rewound")) || (data0 === "conversation.started")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "files_lost")) || (data0 === "files_unstored")) || (data0 === "files_stored")) || (data0 === "changes.discarded")) || (data0 === "changes.restored")) || (data0 === "commit.created")) || (data0 === "commit.delivered")) || (data0 === "branch.updated")) || (data0 === "pull_request.updated")) || (data0 === "comparison.updated")) || (data0 === "review.updated")) || (data0 === "tests.updated")) || (data0 === "landing.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited"))){
-validate_type_DurableEvent.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_6979379cf77c.properties.type.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "question_requested") || (data0 === "permission_requested")) || (data0 === "plan.updated")) || (data0 === "turn_started")) || (data0 === "turn_stopped")) || (data0 === "steered")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "file_restored")) || (data0 === "session_rewound")) || (data0 === "conversation.started")) || (data0 === "session_state")) || (data0 === "queue.updated")) || (data0 === "settings.updated")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_error")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "commands.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "file_saved")) || (data0 === "files_skipped")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "files_lost")) || (data0 === "files_unstored")) || (data0 === "files_stored")) || (data0 === "changes.discarded")) || (data0 === "changes.restored")) || (data0 === "commit.created")) || (data0 === "branch.updated")) || (data0 === "commit.delivered")) || (data0 === "pull_request.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited")) || (data0 === "agent.notice")) || (data0 === "agent.retrying")) || (data0 === "agent.starting")) || (data0 === "context.restored")) || (data0 === "subagent.text")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "mcp_server.failed")) || (data0 === "comparison.updated")) || (data0 === "review.updated")) || (data0 === "tests.updated")) || (data0 === "landing.updated"))){
+validate_type_DurableEvent.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_11ea26c3df3c.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -8517,15 +8517,87 @@ var valid0 = true;
 if(valid0){
 const tag0 = data.type;
 if(typeof tag0 == "string"){
-if(tag0 === "session_state"){
-if(!(validate_type_SessionState(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_SessionState.errors : vErrors.concat(validate_type_SessionState.errors);
+if(tag0 === "question_requested"){
+if(!(validate_type_QuestionRequested(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_QuestionRequested.errors : vErrors.concat(validate_type_QuestionRequested.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "permission_requested"){
+if(!(validate_type_PermissionRequested(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_PermissionRequested.errors : vErrors.concat(validate_type_PermissionRequested.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "plan.updated"){
+if(!(validate_type_PlanUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_PlanUpdated.errors : vErrors.concat(validate_type_PlanUpdated.errors);
 errors = vErrors.length;
 }
 }
 else if(tag0 === "turn_started"){
 if(!(validate_type_TurnStarted(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_TurnStarted.errors : vErrors.concat(validate_type_TurnStarted.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "turn_stopped"){
+if(!(validate_type_TurnStopped(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_TurnStopped.errors : vErrors.concat(validate_type_TurnStopped.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "steered"){
+if(!(validate_type_Steered(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_Steered.errors : vErrors.concat(validate_type_Steered.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "question_answered"){
+if(!(validate_type_QuestionAnswered(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_QuestionAnswered.errors : vErrors.concat(validate_type_QuestionAnswered.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "approval_resolved"){
+if(!(validate_type_ApprovalResolved(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_ApprovalResolved.errors : vErrors.concat(validate_type_ApprovalResolved.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "file_restored"){
+if(!(validate_type_FileRestored(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_FileRestored.errors : vErrors.concat(validate_type_FileRestored.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "session_rewound"){
+if(!(validate_type_SessionRewound(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_SessionRewound.errors : vErrors.concat(validate_type_SessionRewound.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "conversation.started"){
+if(!(validate_type_ConversationStarted(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_ConversationStarted.errors : vErrors.concat(validate_type_ConversationStarted.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "session_state"){
+if(!(validate_type_SessionState(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_SessionState.errors : vErrors.concat(validate_type_SessionState.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "queue.updated"){
+if(!(validate_type_QueueUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_QueueUpdated.errors : vErrors.concat(validate_type_QueueUpdated.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "settings.updated"){
+if(!(validate_type_SettingsUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_SettingsUpdated.errors : vErrors.concat(validate_type_SettingsUpdated.errors);
 errors = vErrors.length;
 }
 }
@@ -8541,21 +8613,9 @@ vErrors = vErrors === null ? validate_type_TurnComplete.errors : vErrors.concat(
 errors = vErrors.length;
 }
 }
-else if(tag0 === "turn_stopped"){
-if(!(validate_type_TurnStopped(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_TurnStopped.errors : vErrors.concat(validate_type_TurnStopped.errors);
-errors = vErrors.length;
-}
-}
 else if(tag0 === "turn_error"){
 if(!(validate_type_TurnError(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_TurnError.errors : vErrors.concat(validate_type_TurnError.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "steered"){
-if(!(validate_type_Steered(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_Steered.errors : vErrors.concat(validate_type_Steered.errors);
 errors = vErrors.length;
 }
 }
@@ -8613,30 +8673,6 @@ vErrors = vErrors === null ? validate_type_ToolError.errors : vErrors.concat(val
 errors = vErrors.length;
 }
 }
-else if(tag0 === "question_requested"){
-if(!(validate_type_QuestionRequested(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_QuestionRequested.errors : vErrors.concat(validate_type_QuestionRequested.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "permission_requested"){
-if(!(validate_type_PermissionRequested(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_PermissionRequested.errors : vErrors.concat(validate_type_PermissionRequested.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "question_answered"){
-if(!(validate_type_QuestionAnswered(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_QuestionAnswered.errors : vErrors.concat(validate_type_QuestionAnswered.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "approval_resolved"){
-if(!(validate_type_ApprovalResolved(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_ApprovalResolved.errors : vErrors.concat(validate_type_ApprovalResolved.errors);
-errors = vErrors.length;
-}
-}
 else if(tag0 === "terminal.stream"){
 if(!(validate_type_TerminalStream(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_TerminalStream.errors : vErrors.concat(validate_type_TerminalStream.errors);
@@ -8667,27 +8703,9 @@ vErrors = vErrors === null ? validate_type_SandboxRemoved.errors : vErrors.conca
 errors = vErrors.length;
 }
 }
-else if(tag0 === "sandbox.limit_exceeded"){
-if(!(validate_type_SandboxLimitExceeded(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_SandboxLimitExceeded.errors : vErrors.concat(validate_type_SandboxLimitExceeded.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "plan.updated"){
-if(!(validate_type_PlanUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_PlanUpdated.errors : vErrors.concat(validate_type_PlanUpdated.errors);
-errors = vErrors.length;
-}
-}
 else if(tag0 === "commands.updated"){
 if(!(validate_type_CommandsUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_CommandsUpdated.errors : vErrors.concat(validate_type_CommandsUpdated.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "settings.updated"){
-if(!(validate_type_SettingsUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_SettingsUpdated.errors : vErrors.concat(validate_type_SettingsUpdated.errors);
 errors = vErrors.length;
 }
 }
@@ -8703,75 +8721,15 @@ vErrors = vErrors === null ? validate_type_FileChanged.errors : vErrors.concat(v
 errors = vErrors.length;
 }
 }
-else if(tag0 === "agent.starting"){
-if(!(validate_type_AgentStarting(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_AgentStarting.errors : vErrors.concat(validate_type_AgentStarting.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "agent.retrying"){
-if(!(validate_type_AgentRetrying(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_AgentRetrying.errors : vErrors.concat(validate_type_AgentRetrying.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "queue.updated"){
-if(!(validate_type_QueueUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_QueueUpdated.errors : vErrors.concat(validate_type_QueueUpdated.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "files_skipped"){
-if(!(validate_type_FilesSkipped(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_FilesSkipped.errors : vErrors.concat(validate_type_FilesSkipped.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "subagent.text"){
-if(!(validate_type_SubagentText(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_SubagentText.errors : vErrors.concat(validate_type_SubagentText.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "agent.notice"){
-if(!(validate_type_AgentNotice(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_AgentNotice.errors : vErrors.concat(validate_type_AgentNotice.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "context.restored"){
-if(!(validate_type_ContextRestored(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_ContextRestored.errors : vErrors.concat(validate_type_ContextRestored.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "mcp_server.failed"){
-if(!(validate_type_McpServerFailed(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_McpServerFailed.errors : vErrors.concat(validate_type_McpServerFailed.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "file_restored"){
-if(!(validate_type_FileRestored(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_FileRestored.errors : vErrors.concat(validate_type_FileRestored.errors);
-errors = vErrors.length;
-}
-}
 else if(tag0 === "file_saved"){
 if(!(validate_type_FileSaved(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_FileSaved.errors : vErrors.concat(validate_type_FileSaved.errors);
 errors = vErrors.length;
 }
 }
-else if(tag0 === "session_rewound"){
-if(!(validate_type_SessionRewound(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_SessionRewound.errors : vErrors.concat(validate_type_SessionRewound.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "conversation.started"){
-if(!(validate_type_ConversationStarted(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_ConversationStarted.errors : vErrors.concat(validate_type_ConversationStarted.errors);
+else if(tag0 === "files_skipped"){
+if(!(validate_type_FilesSkipped(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_FilesSkipped.errors : vErrors.concat(validate_type_FilesSkipped.errors);
 errors = vErrors.length;
 }
 }
@@ -8823,21 +8781,81 @@ vErrors = vErrors === null ? validate_type_CommitCreated.errors : vErrors.concat
 errors = vErrors.length;
 }
 }
-else if(tag0 === "commit.delivered"){
-if(!(validate_type_CommitDelivered(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_CommitDelivered.errors : vErrors.concat(validate_type_CommitDelivered.errors);
-errors = vErrors.length;
-}
-}
 else if(tag0 === "branch.updated"){
 if(!(validate_type_BranchUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_BranchUpdated.errors : vErrors.concat(validate_type_BranchUpdated.errors);
 errors = vErrors.length;
 }
 }
+else if(tag0 === "commit.delivered"){
+if(!(validate_type_CommitDelivered(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_CommitDelivered.errors : vErrors.concat(validate_type_CommitDelivered.errors);
+errors = vErrors.length;
+}
+}
 else if(tag0 === "pull_request.updated"){
 if(!(validate_type_PullRequestUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_PullRequestUpdated.errors : vErrors.concat(validate_type_PullRequestUpdated.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "process.started"){
+if(!(validate_type_ProcessStarted(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_ProcessStarted.errors : vErrors.concat(validate_type_ProcessStarted.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "process.output"){
+if(!(validate_type_ProcessOutput(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_ProcessOutput.errors : vErrors.concat(validate_type_ProcessOutput.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "process.exited"){
+if(!(validate_type_ProcessExited(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_ProcessExited.errors : vErrors.concat(validate_type_ProcessExited.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "agent.notice"){
+if(!(validate_type_AgentNotice(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_AgentNotice.errors : vErrors.concat(validate_type_AgentNotice.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "agent.retrying"){
+if(!(validate_type_AgentRetrying(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_AgentRetrying.errors : vErrors.concat(validate_type_AgentRetrying.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "agent.starting"){
+if(!(validate_type_AgentStarting(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_AgentStarting.errors : vErrors.concat(validate_type_AgentStarting.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "context.restored"){
+if(!(validate_type_ContextRestored(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_ContextRestored.errors : vErrors.concat(validate_type_ContextRestored.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "subagent.text"){
+if(!(validate_type_SubagentText(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_SubagentText.errors : vErrors.concat(validate_type_SubagentText.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "sandbox.limit_exceeded"){
+if(!(validate_type_SandboxLimitExceeded(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_SandboxLimitExceeded.errors : vErrors.concat(validate_type_SandboxLimitExceeded.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "mcp_server.failed"){
+if(!(validate_type_McpServerFailed(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_McpServerFailed.errors : vErrors.concat(validate_type_McpServerFailed.errors);
 errors = vErrors.length;
 }
 }
@@ -8862,24 +8880,6 @@ errors = vErrors.length;
 else if(tag0 === "landing.updated"){
 if(!(validate_type_LandingUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_LandingUpdated.errors : vErrors.concat(validate_type_LandingUpdated.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "process.started"){
-if(!(validate_type_ProcessStarted(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_ProcessStarted.errors : vErrors.concat(validate_type_ProcessStarted.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "process.output"){
-if(!(validate_type_ProcessOutput(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_ProcessOutput.errors : vErrors.concat(validate_type_ProcessOutput.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "process.exited"){
-if(!(validate_type_ProcessExited(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_ProcessExited.errors : vErrors.concat(validate_type_ProcessExited.errors);
 errors = vErrors.length;
 }
 }
@@ -28370,8 +28370,8 @@ else {
 if(data.type !== undefined){
 let data0 = data.type;
 const _errs2 = errors;
-if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "session_state") || (data0 === "turn_started")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_stopped")) || (data0 === "turn_error")) || (data0 === "steered")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "question_requested")) || (data0 === "permission_requested")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "plan.updated")) || (data0 === "commands.updated")) || (data0 === "settings.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "agent.starting")) || (data0 === "agent.retrying")) || (data0 === "queue.updated")) || (data0 === "files_skipped")) || (data0 === "subagent.text")) || (data0 === "agent.notice")) || (data0 === "context.restored")) || (data0 === "mcp_server.failed")) || (data0 === "file_restored")) || (data0 === "file_saved")) || (data0 === "session_rewound")) || (data0 === "conversation.started")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "files_lost")) || (data0 === "files_unstored")) || (data0 === "files_stored")) || (data0 === "changes.discarded")) || (data0 === "changes.restored")) || (data0 === "commit.created")) || (data0 === "commit.delivered")) || (data0 === "branch.updated")) || (data0 === "pull_request.updated")) || (data0 === "comparison.updated")) || (data0 === "review.updated")) || (data0 === "tests.updated")) || (data0 === "landing.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited"))){
-validate_whole_DurableEvent.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_6979379cf77c.properties.type.enum},message:"must be equal to one of the allowed values"}];
+if(!(((((((((((((((((((((((((((((((((((((((((((((((((((((((((((((data0 === "question_requested") || (data0 === "permission_requested")) || (data0 === "plan.updated")) || (data0 === "turn_started")) || (data0 === "turn_stopped")) || (data0 === "steered")) || (data0 === "question_answered")) || (data0 === "approval_resolved")) || (data0 === "file_restored")) || (data0 === "session_rewound")) || (data0 === "conversation.started")) || (data0 === "session_state")) || (data0 === "queue.updated")) || (data0 === "settings.updated")) || (data0 === "text_delta")) || (data0 === "turn_complete")) || (data0 === "turn_error")) || (data0 === "thinking.start")) || (data0 === "thinking.progress")) || (data0 === "thinking.complete")) || (data0 === "tool_call_start")) || (data0 === "tool_call_delta")) || (data0 === "tool_call")) || (data0 === "tool_call_update")) || (data0 === "tool_result")) || (data0 === "tool_error")) || (data0 === "terminal.stream")) || (data0 === "terminal.complete")) || (data0 === "sandbox.provisioning")) || (data0 === "sandbox.init")) || (data0 === "sandbox.removed")) || (data0 === "commands.updated")) || (data0 === "usage.updated")) || (data0 === "file_changed")) || (data0 === "file_saved")) || (data0 === "files_skipped")) || (data0 === "checkpoint.created")) || (data0 === "checkpoint.failed")) || (data0 === "files_lost")) || (data0 === "files_unstored")) || (data0 === "files_stored")) || (data0 === "changes.discarded")) || (data0 === "changes.restored")) || (data0 === "commit.created")) || (data0 === "branch.updated")) || (data0 === "commit.delivered")) || (data0 === "pull_request.updated")) || (data0 === "process.started")) || (data0 === "process.output")) || (data0 === "process.exited")) || (data0 === "agent.notice")) || (data0 === "agent.retrying")) || (data0 === "agent.starting")) || (data0 === "context.restored")) || (data0 === "subagent.text")) || (data0 === "sandbox.limit_exceeded")) || (data0 === "mcp_server.failed")) || (data0 === "comparison.updated")) || (data0 === "review.updated")) || (data0 === "tests.updated")) || (data0 === "landing.updated"))){
+validate_whole_DurableEvent.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_11ea26c3df3c.properties.type.enum},message:"must be equal to one of the allowed values"}];
 return false;
 }
 var valid0 = _errs2 === errors;
@@ -28382,15 +28382,87 @@ var valid0 = true;
 if(valid0){
 const tag0 = data.type;
 if(typeof tag0 == "string"){
-if(tag0 === "session_state"){
-if(!(validate_type_SessionState(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_SessionState.errors : vErrors.concat(validate_type_SessionState.errors);
+if(tag0 === "question_requested"){
+if(!(validate_type_QuestionRequested(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_QuestionRequested.errors : vErrors.concat(validate_type_QuestionRequested.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "permission_requested"){
+if(!(validate_type_PermissionRequested(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_PermissionRequested.errors : vErrors.concat(validate_type_PermissionRequested.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "plan.updated"){
+if(!(validate_type_PlanUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_PlanUpdated.errors : vErrors.concat(validate_type_PlanUpdated.errors);
 errors = vErrors.length;
 }
 }
 else if(tag0 === "turn_started"){
 if(!(validate_type_TurnStarted(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_TurnStarted.errors : vErrors.concat(validate_type_TurnStarted.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "turn_stopped"){
+if(!(validate_type_TurnStopped(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_TurnStopped.errors : vErrors.concat(validate_type_TurnStopped.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "steered"){
+if(!(validate_type_Steered(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_Steered.errors : vErrors.concat(validate_type_Steered.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "question_answered"){
+if(!(validate_type_QuestionAnswered(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_QuestionAnswered.errors : vErrors.concat(validate_type_QuestionAnswered.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "approval_resolved"){
+if(!(validate_type_ApprovalResolved(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_ApprovalResolved.errors : vErrors.concat(validate_type_ApprovalResolved.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "file_restored"){
+if(!(validate_type_FileRestored(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_FileRestored.errors : vErrors.concat(validate_type_FileRestored.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "session_rewound"){
+if(!(validate_type_SessionRewound(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_SessionRewound.errors : vErrors.concat(validate_type_SessionRewound.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "conversation.started"){
+if(!(validate_type_ConversationStarted(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_ConversationStarted.errors : vErrors.concat(validate_type_ConversationStarted.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "session_state"){
+if(!(validate_type_SessionState(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_SessionState.errors : vErrors.concat(validate_type_SessionState.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "queue.updated"){
+if(!(validate_type_QueueUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_QueueUpdated.errors : vErrors.concat(validate_type_QueueUpdated.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "settings.updated"){
+if(!(validate_type_SettingsUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_SettingsUpdated.errors : vErrors.concat(validate_type_SettingsUpdated.errors);
 errors = vErrors.length;
 }
 }
@@ -28406,21 +28478,9 @@ vErrors = vErrors === null ? validate_type_TurnComplete.errors : vErrors.concat(
 errors = vErrors.length;
 }
 }
-else if(tag0 === "turn_stopped"){
-if(!(validate_type_TurnStopped(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_TurnStopped.errors : vErrors.concat(validate_type_TurnStopped.errors);
-errors = vErrors.length;
-}
-}
 else if(tag0 === "turn_error"){
 if(!(validate_type_TurnError(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_TurnError.errors : vErrors.concat(validate_type_TurnError.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "steered"){
-if(!(validate_type_Steered(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_Steered.errors : vErrors.concat(validate_type_Steered.errors);
 errors = vErrors.length;
 }
 }
@@ -28478,30 +28538,6 @@ vErrors = vErrors === null ? validate_type_ToolError.errors : vErrors.concat(val
 errors = vErrors.length;
 }
 }
-else if(tag0 === "question_requested"){
-if(!(validate_type_QuestionRequested(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_QuestionRequested.errors : vErrors.concat(validate_type_QuestionRequested.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "permission_requested"){
-if(!(validate_type_PermissionRequested(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_PermissionRequested.errors : vErrors.concat(validate_type_PermissionRequested.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "question_answered"){
-if(!(validate_type_QuestionAnswered(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_QuestionAnswered.errors : vErrors.concat(validate_type_QuestionAnswered.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "approval_resolved"){
-if(!(validate_type_ApprovalResolved(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_ApprovalResolved.errors : vErrors.concat(validate_type_ApprovalResolved.errors);
-errors = vErrors.length;
-}
-}
 else if(tag0 === "terminal.stream"){
 if(!(validate_type_TerminalStream(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_TerminalStream.errors : vErrors.concat(validate_type_TerminalStream.errors);
@@ -28532,27 +28568,9 @@ vErrors = vErrors === null ? validate_type_SandboxRemoved.errors : vErrors.conca
 errors = vErrors.length;
 }
 }
-else if(tag0 === "sandbox.limit_exceeded"){
-if(!(validate_type_SandboxLimitExceeded(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_SandboxLimitExceeded.errors : vErrors.concat(validate_type_SandboxLimitExceeded.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "plan.updated"){
-if(!(validate_type_PlanUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_PlanUpdated.errors : vErrors.concat(validate_type_PlanUpdated.errors);
-errors = vErrors.length;
-}
-}
 else if(tag0 === "commands.updated"){
 if(!(validate_type_CommandsUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_CommandsUpdated.errors : vErrors.concat(validate_type_CommandsUpdated.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "settings.updated"){
-if(!(validate_type_SettingsUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_SettingsUpdated.errors : vErrors.concat(validate_type_SettingsUpdated.errors);
 errors = vErrors.length;
 }
 }
@@ -28568,75 +28586,15 @@ vErrors = vErrors === null ? validate_type_FileChanged.errors : vErrors.concat(v
 errors = vErrors.length;
 }
 }
-else if(tag0 === "agent.starting"){
-if(!(validate_type_AgentStarting(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_AgentStarting.errors : vErrors.concat(validate_type_AgentStarting.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "agent.retrying"){
-if(!(validate_type_AgentRetrying(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_AgentRetrying.errors : vErrors.concat(validate_type_AgentRetrying.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "queue.updated"){
-if(!(validate_type_QueueUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_QueueUpdated.errors : vErrors.concat(validate_type_QueueUpdated.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "files_skipped"){
-if(!(validate_type_FilesSkipped(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_FilesSkipped.errors : vErrors.concat(validate_type_FilesSkipped.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "subagent.text"){
-if(!(validate_type_SubagentText(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_SubagentText.errors : vErrors.concat(validate_type_SubagentText.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "agent.notice"){
-if(!(validate_type_AgentNotice(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_AgentNotice.errors : vErrors.concat(validate_type_AgentNotice.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "context.restored"){
-if(!(validate_type_ContextRestored(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_ContextRestored.errors : vErrors.concat(validate_type_ContextRestored.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "mcp_server.failed"){
-if(!(validate_type_McpServerFailed(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_McpServerFailed.errors : vErrors.concat(validate_type_McpServerFailed.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "file_restored"){
-if(!(validate_type_FileRestored(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_FileRestored.errors : vErrors.concat(validate_type_FileRestored.errors);
-errors = vErrors.length;
-}
-}
 else if(tag0 === "file_saved"){
 if(!(validate_type_FileSaved(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_FileSaved.errors : vErrors.concat(validate_type_FileSaved.errors);
 errors = vErrors.length;
 }
 }
-else if(tag0 === "session_rewound"){
-if(!(validate_type_SessionRewound(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_SessionRewound.errors : vErrors.concat(validate_type_SessionRewound.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "conversation.started"){
-if(!(validate_type_ConversationStarted(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_ConversationStarted.errors : vErrors.concat(validate_type_ConversationStarted.errors);
+else if(tag0 === "files_skipped"){
+if(!(validate_type_FilesSkipped(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_FilesSkipped.errors : vErrors.concat(validate_type_FilesSkipped.errors);
 errors = vErrors.length;
 }
 }
@@ -28688,21 +28646,81 @@ vErrors = vErrors === null ? validate_type_CommitCreated.errors : vErrors.concat
 errors = vErrors.length;
 }
 }
-else if(tag0 === "commit.delivered"){
-if(!(validate_type_CommitDelivered(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_CommitDelivered.errors : vErrors.concat(validate_type_CommitDelivered.errors);
-errors = vErrors.length;
-}
-}
 else if(tag0 === "branch.updated"){
 if(!(validate_type_BranchUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_BranchUpdated.errors : vErrors.concat(validate_type_BranchUpdated.errors);
 errors = vErrors.length;
 }
 }
+else if(tag0 === "commit.delivered"){
+if(!(validate_type_CommitDelivered(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_CommitDelivered.errors : vErrors.concat(validate_type_CommitDelivered.errors);
+errors = vErrors.length;
+}
+}
 else if(tag0 === "pull_request.updated"){
 if(!(validate_type_PullRequestUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_PullRequestUpdated.errors : vErrors.concat(validate_type_PullRequestUpdated.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "process.started"){
+if(!(validate_type_ProcessStarted(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_ProcessStarted.errors : vErrors.concat(validate_type_ProcessStarted.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "process.output"){
+if(!(validate_type_ProcessOutput(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_ProcessOutput.errors : vErrors.concat(validate_type_ProcessOutput.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "process.exited"){
+if(!(validate_type_ProcessExited(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_ProcessExited.errors : vErrors.concat(validate_type_ProcessExited.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "agent.notice"){
+if(!(validate_type_AgentNotice(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_AgentNotice.errors : vErrors.concat(validate_type_AgentNotice.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "agent.retrying"){
+if(!(validate_type_AgentRetrying(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_AgentRetrying.errors : vErrors.concat(validate_type_AgentRetrying.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "agent.starting"){
+if(!(validate_type_AgentStarting(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_AgentStarting.errors : vErrors.concat(validate_type_AgentStarting.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "context.restored"){
+if(!(validate_type_ContextRestored(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_ContextRestored.errors : vErrors.concat(validate_type_ContextRestored.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "subagent.text"){
+if(!(validate_type_SubagentText(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_SubagentText.errors : vErrors.concat(validate_type_SubagentText.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "sandbox.limit_exceeded"){
+if(!(validate_type_SandboxLimitExceeded(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_SandboxLimitExceeded.errors : vErrors.concat(validate_type_SandboxLimitExceeded.errors);
+errors = vErrors.length;
+}
+}
+else if(tag0 === "mcp_server.failed"){
+if(!(validate_type_McpServerFailed(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate_type_McpServerFailed.errors : vErrors.concat(validate_type_McpServerFailed.errors);
 errors = vErrors.length;
 }
 }
@@ -28727,24 +28745,6 @@ errors = vErrors.length;
 else if(tag0 === "landing.updated"){
 if(!(validate_type_LandingUpdated(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_LandingUpdated.errors : vErrors.concat(validate_type_LandingUpdated.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "process.started"){
-if(!(validate_type_ProcessStarted(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_ProcessStarted.errors : vErrors.concat(validate_type_ProcessStarted.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "process.output"){
-if(!(validate_type_ProcessOutput(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_ProcessOutput.errors : vErrors.concat(validate_type_ProcessOutput.errors);
-errors = vErrors.length;
-}
-}
-else if(tag0 === "process.exited"){
-if(!(validate_type_ProcessExited(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_type_ProcessExited.errors : vErrors.concat(validate_type_ProcessExited.errors);
 errors = vErrors.length;
 }
 }

@@ -19,7 +19,7 @@ export interface OpenApi extends DocumentHead {
     parameters?: Record<string, { name: string; explode?: boolean }>;
   };
   paths: Record<string, Record<string, OpenApiOperation>>;
-  tags?: { name: string; description?: string }[];
+  tags?: { name: string; description?: string; "x-task"?: string }[];
   "x-tagGroups"?: { name: string; tags: string[] }[];
   webhooks?: OpenApi["paths"];
   "x-webhooks"?: OpenApi["paths"];

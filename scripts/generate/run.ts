@@ -2,6 +2,7 @@ import type { ProtocolDocument } from "@diminuendo/typespec-protocol/model";
 import { cached, uncached } from "./cache.ts";
 import { ROOT } from "./files.ts";
 import { generate } from "./generate.ts";
+import { emitLists } from "./lists.ts";
 import { differences, removeStrays, strayDifferences, writeFiles } from "./output.ts";
 import { describeFailure } from "./spec-error.ts";
 
@@ -15,21 +16,25 @@ export async function run(args: readonly string[]): Promise<number> {
     return 64;
   }
   try {
-    return args.length > 0 ? await check(await generate(uncached)) : await write(await generate(cached(ROOT)));
+    return args.length > 0 ? await check() : await write();
   } catch (error) {
     console.error(await describeFailure(ROOT, error));
     return 1;
   }
 }
 
-async function write(files: Files): Promise<number> {
-  const changed = writeFiles(ROOT, files) + removeStrays(ROOT, files) + writeFiles(ROOT, await manualOf(files));
+async function write(): Promise<number> {
+  // The lists come first, because the compiler reads one of them.
+  const lists = writeFiles(ROOT, emitLists(ROOT));
+  const files = await generate(cached(ROOT));
+  const changed = lists + writeFiles(ROOT, files) + removeStrays(ROOT, files) + writeFiles(ROOT, await manualOf(files));
   console.log(`${files.size} files generated, ${changed} changed.`);
   return 0;
 }
 
-async function check(files: Files): Promise<number> {
-  let found = [...differences(ROOT, files), ...strayDifferences(ROOT, files)];
+async function check(): Promise<number> {
+  const files = await generate(uncached);
+  let found = [...differences(ROOT, emitLists(ROOT)), ...differences(ROOT, files), ...strayDifferences(ROOT, files)];
   if (found.length === 0) found = differences(ROOT, await manualOf(files));
   if (found.length === 0) console.log(`${files.size} generated files match the spec.`);
   else console.error(`${found.join("\n")}\n\nThe generated files do not match the spec. Run: npm run generate`);

@@ -372,6 +372,7 @@ interface Billing {
   @put
   @route("/budget")
   @permission(Permission.billingWrite)
+  @namesMembers("members")
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
     ErrorCode.MEMBER_NOT_FOUND, ErrorCode.CONFLICT

@@ -216,6 +216,7 @@ interface Integrations {
   @route("/{integration}")
   @permission(Permission.integrationManage)
   @stepUp
+  @namesMembers("strangers")
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT,
     ErrorCode.PRECONDITION_FAILED, ErrorCode.INTEGRATION_UNAVAILABLE

@@ -397,6 +397,7 @@ interface Rooms {
    */
   @post
   @permission(Permission.roomCreate)
+  @namesMembers("members")
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.ROOM_EXISTS, ErrorCode.AGENT_NOT_FOUND, ErrorCode.CONFLICT,
     ErrorCode.CONFIG_UNAVAILABLE
@@ -414,6 +415,7 @@ interface Rooms {
   @patch(#{ implicitOptionality: false })
   @route("/{roomId}")
   @permission(Permission.roomCreate)
+  @namesMembers("members")
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.ROOM_NOT_FOUND, ErrorCode.AGENT_NOT_FOUND, ErrorCode.VERSION_CONFLICT,
     ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT

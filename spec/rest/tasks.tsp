@@ -1,4 +1,5 @@
 // The tasks of a reader, each with its tags. They order the reference and the OpenAPI document. Every tag belongs to one task.
+// A tag that names its task with `x-task` is added to the end of it.
 @OpenAPI.extension(
   "x-tagGroups",
   #[

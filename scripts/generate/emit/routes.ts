@@ -18,7 +18,7 @@ function flag(name: string, doc: string, holds: (operation: OperationModel) => b
 }
 
 /** Returns the columns for a protocol: permissions if callers have roles, otherwise the access level of their key. */
-function routeFacts({ permissions }: ProtocolModel): RouteFact[] {
+function routeFacts({ permissions, $defs }: ProtocolModel): RouteFact[] {
   if (permissions.length === 0) return [ACCESS, FORWARDABLE];
   return [
     flag("authenticated", "", ({ authenticated }) => authenticated),
@@ -37,6 +37,16 @@ function routeFacts({ permissions }: ProtocolModel): RouteFact[] {
     flag("stepUp", "Only people can call it, and only after a recent sign-in.", ({ stepUp }) => stepUp),
     flag("forOperators", "Only the operators of the gateway can call it.", ({ forOperators }) => forOperators),
     flag("forVisitors", "It also accepts a room token.", ({ forVisitors }) => forVisitors),
+    {
+      name: "memberFields",
+      type: "readonly string[]",
+      doc: "Fields of the body in which an email address may stand for the ID of a member.",
+      of: ({ resource, name, body, memberFields = [] }) => {
+        const unknown = memberFields.find((field) => $defs[referencedName(body?.$ref ?? "")]?.properties?.[field] === undefined);
+        if (unknown !== undefined) throw operationError({ resource, name }, `has no field "${unknown}" in its body for @namesMembers.`);
+        return `[${memberFields.map(literal).join(", ")}]`;
+      },
+    },
     {
       name: "requestClass",
       type: '"read" | "write" | "expensive"',

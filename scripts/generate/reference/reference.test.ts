@@ -148,9 +148,12 @@ test("tags have the order of the tasks, and each belongs to exactly one", () => 
   const ordered = (...tags: string[]) =>
     withTaskOrder({ ...OPENAPI, tags: [{ name: "A" }, { name: "B" }], "x-tagGroups": [{ name: "Task", tags }] }).tags;
   expect(ordered("B", "A")).toEqual([{ name: "B" }, { name: "A" }]);
-  expect(() => ordered("A")).toThrow('"B" once');
-  expect(() => ordered("A", "B", "A")).toThrow('"A" once');
+  expect(() => ordered("A")).toThrow('"B" needs exactly one task. Set `x-task` in its @tagMetadata to one of "Task".');
+  expect(() => ordered("A", "B", "A")).toThrow('"A" needs exactly one task');
   expect(() => ordered("A", "B", "C")).toThrow('unknown tag "C"');
+  const tags = [{ name: "A", "x-task": "Task" }, { name: "B" }];
+  const joined = withTaskOrder({ ...OPENAPI, tags, "x-tagGroups": [{ name: "Task", tags: ["B"] }] });
+  expect([joined.tags, joined["x-tagGroups"]]).toEqual([[{ name: "B" }, { name: "A" }], [{ name: "Task", tags: ["B", "A"] }]]);
 });
 
 test("the essential endpoints are few, and open the start page and the OpenAPI document", () => {

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type Outcome, run } from "../../../spec/protocol/test/run.ts";
+import { MIGRATION_FILES } from "../lists.ts";
 import { GENERATED_FOLDERS } from "../output.ts";
 
 /** Folder of the repository. */
@@ -19,6 +20,8 @@ const COPIED = [
   "generated",
   "docs/reference",
   "server/core/config/variable-definitions.ts",
+  "server/features/migrations.ts",
+  ...globSync(MIGRATION_FILES, { cwd: ROOT }),
 ];
 
 /** A temporary copy of the generator's input and output, which a test can change. */

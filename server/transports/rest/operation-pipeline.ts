@@ -158,7 +158,7 @@ export class OperationPipeline {
       if (session?.workspace.lacksFolder && needsWorker(row.operation)) await session.workspace.restoreFolder();
       // Errors would reveal to a visitor which addresses belong to members.
       if (membership !== null && !row.forOperators && !(membership instanceof VisitorAccess)) {
-        await replaceAddresses(row.operation, input, (reference) => this.#options.members.userIdOf(membership.tenantId, reference));
+        await replaceAddresses(row, input, (reference) => this.#options.members.userIdOf(membership.tenantId, reference));
       }
     } catch (error) {
       const isMissing = error instanceof GatewayError && error.code.endsWith("NOT_FOUND");

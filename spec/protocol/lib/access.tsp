@@ -55,6 +55,9 @@ extern dec forVisitors(target: Model | Operation);
 /** Marks an operation that takes much longer than others, and has its own rate limit. */
 extern dec expensive(target: Operation);
 
+/** Fields of the body in which an email address may stand for the ID of a member: as the value, an item or a key. */
+extern dec namesMembers(target: Operation, ...fields: valueof string[]);
+
 /** Marks an operation that has the rate limit of reads, although its method is not GET. */
 extern dec countsAsRead(target: Operation);
 

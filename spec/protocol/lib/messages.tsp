@@ -64,7 +64,7 @@ extern dec beforeAuthentication(target: Model);
  */
 extern dec sessionScoped(target: Model | Operation, property?: valueof string);
 
-/** Requires that a union contains exactly the durable events of the protocol. */
+/** Adds the durable events of the protocol to a union, which may contain nothing else. */
 extern dec everyDurable(target: Union);
 
 /** Includes a type in the output that no message or operation uses, for example the type of a configuration file. */

@@ -101,10 +101,6 @@ export const $lib = createTypeSpecLibrary({
       severity: "error",
       messages: { default: paramMessage`"${"name"}" is @durable but has no "${"field"}". Durable events require sessionId, seq and ts.` },
     },
-    "missing-durable": {
-      severity: "error",
-      messages: { default: paramMessage`The union lacks the durable event "${"name"}".` },
-    },
     "not-durable": {
       severity: "error",
       messages: { default: paramMessage`The union contains ${"name"}, which is not a durable event.` },
@@ -234,6 +230,7 @@ export const $lib = createTypeSpecLibrary({
     publicAccess: { description: "messages and operations that require no permission" },
     stepUp: { description: "operations that require a recent sign-in" },
     forVisitors: { description: "messages and operations that visitors can use" },
+    namesMembers: { description: "fields of bodies that name members" },
     forOperators: { description: "operations that only operators can call" },
     expensive: { description: "operations with a rate limit of their own" },
     countsAsRead: { description: "operations with the rate limit of reads" },

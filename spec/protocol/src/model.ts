@@ -206,6 +206,8 @@ export interface OperationModel {
   forOperators?: true;
   /** True if visitors can call it. */
   forVisitors?: true;
+  /** Fields of the body in which an email address may stand for the ID of a member. */
+  memberFields?: string[];
   /** True if it has its own rate limit, because it takes much longer than others. */
   expensive?: true;
   /** True if it has the rate limit of reads, although its method is not GET. */

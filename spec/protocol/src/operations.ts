@@ -45,6 +45,7 @@ function operationModel(program: Program, namespace: Namespace | null, schemas: 
   const { operation } = http;
   const error = errorSchema(schemas, http);
   const [permission = null, ...further] = (decorated.requiredPermissions.get(program, operation) ?? []).map(wireName);
+  const memberFields = decorated.memberFields.get(program, operation);
   const tool = decorated.tools.get(program, operation);
   const longRunning = decorated.workStates.get(program, operation);
   return {
@@ -58,6 +59,7 @@ function operationModel(program: Program, namespace: Namespace | null, schemas: 
     ...(decorated.publicAccesses.get(program, operation) ? { publicAccess: true } : {}),
     ...(decorated.stepUps.get(program, operation) ? { stepUp: true } : {}),
     ...(decorated.openToVisitors.get(program, operation) ? { forVisitors: true } : {}),
+    ...(memberFields === undefined ? {} : { memberFields }),
     ...(decorated.operatorsOnly.get(program, operation) ? { forOperators: true } : {}),
     ...(decorated.expensives.get(program, operation) ? { expensive: true } : {}),
     ...(decorated.countedAsReads.get(program, operation) ? { countsAsRead: true } : {}),

@@ -210,13 +210,6 @@ const CASES: Case[] = [
     says: '"Rang" is @durable but has no "seq". Durable events require sessionId, seq and ts.',
   },
   {
-    code: "missing-durable",
-    what: "a union that forgets a durable event",
-    wrong: `@event @durable model Rang { type: "rang"; ${ENTRY} } @event @durable model Knocked { type: "knocked"; ${ENTRY} } @everyDurable union Log { Rang }`,
-    right: `@event @durable model Rang { type: "rang"; ${ENTRY} } @event @durable model Knocked { type: "knocked"; ${ENTRY} } @everyDurable union Log { Rang, Knocked }`,
-    says: 'The union lacks the durable event "Knocked".',
-  },
-  {
     code: "not-durable",
     what: "a union that holds a passing event",
     wrong: `${REPLY} @event @durable model Rang { type: "rang"; ${ENTRY} } @everyDurable union Log { Rang, Done }`,

@@ -40,6 +40,7 @@ test("the readme's example uses every decorator of messages and tables", () => {
       ![
         "publicAccess",
         "stepUp",
+        "namesMembers",
         "forOperators",
         "forVisitors",
         "expensive",

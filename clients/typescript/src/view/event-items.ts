@@ -13,44 +13,6 @@ import type {
 } from "./session-view.ts";
 import { joinOutput } from "./terminal-output.ts";
 
-/** The events that add no items to a turn. */
-type EventWithoutItems = Extract<
-  DurableEvent,
-  {
-    type:
-      | "session_state"
-      | "turn_started"
-      | "turn_complete"
-      | "turn_stopped"
-      | "turn_error"
-      | "agent.starting"
-      | "agent.retrying"
-      | "usage.updated"
-      | "file_changed"
-      | "files_lost"
-      | "files_stored"
-      | "files_unstored"
-      | "plan.updated"
-      | "commands.updated"
-      | "settings.updated"
-      | "queue.updated"
-      | "file_restored"
-      | "file_saved"
-      | "branch.updated"
-      | `changes.${string}`
-      | `checkpoint.${string}`
-      | `commit.${string}`
-      | "pull_request.updated"
-      | "comparison.updated"
-      | "review.updated"
-      | "tests.updated"
-      | "landing.updated"
-      | `process.${string}`
-      | "conversation.started"
-      | "session_rewound";
-  }
->;
-
 const NO_TERMINALS: readonly TerminalView[] = [];
 const NO_OUTPUT = { text: "" };
 
@@ -118,8 +80,6 @@ export function itemsOf(event: DurableEvent): readonly TurnItem[] {
       // The view has the start of the conversation already.
       return event.isIntended ? [] : [{ type: "note", key: `note ${event.seq}`, event }];
     default:
-      // Events of later versions are skipped, too.
-      event satisfies EventWithoutItems;
       return [];
   }
 }

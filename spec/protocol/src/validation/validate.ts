@@ -10,9 +10,10 @@ import {
 import { parameterLocation } from "../connections.ts";
 import * as decorated from "../decorators.ts";
 import { connectionParameters } from "../decorators.ts";
+import { addDurableEvents } from "../durable-unions.ts";
 import { reportDiagnostic } from "../lib.ts";
 import { newestVersion } from "../newest-version.ts";
-import { type NamesByProtocol, protocolOf } from "../protocol-of.ts";
+import type { NamesByProtocol } from "../protocol-of.ts";
 import { checkRequirements } from "../requirements.ts";
 import { propertyOf } from "../tags.ts";
 import { checkAccess } from "./access.ts";
@@ -24,6 +25,7 @@ const DURABLE_FIELDS = ["sessionId", "seq", "ts"];
 
 /** Checks rules that the type system cannot express: messages and events must be complete and consistent. */
 export async function $onValidate(program: Program): Promise<void> {
+  addDurableEvents(program);
   const exists = await newestVersion(program);
   const messageTypes: NamesByProtocol = new Map();
   const events: Model[] = [];
@@ -82,13 +84,7 @@ export async function $onValidate(program: Program): Promise<void> {
     },
     union(union) {
       if (!decorated.durableUnions.get(program, union)) return;
-      const members = new Set<Type>([...union.variants.values()].map((variant) => variant.type));
-      const protocol = protocolOf(program, union);
-      for (const durable of decorated.durables.keys(program) as Model[]) {
-        if (protocolOf(program, durable) !== protocol) continue;
-        if (!members.has(durable)) reportDiagnostic(program, { code: "missing-durable", format: { name: durable.name }, target: union });
-      }
-      for (const member of members) {
+      for (const { type: member } of union.variants.values()) {
         if (!decorated.durables.get(program, member)) {
           reportDiagnostic(program, { code: "not-durable", format: { name: getTypeName(member) }, target: union });
         }

@@ -1217,20 +1217,28 @@ class AgUiAnswer(TypedDict):
     """The answer, as the `responseSchema` of the interrupt describes it."""
 
 
-class SessionState(TypedDict):
-    """The status of a session changed."""
+class PlanEntry(TypedDict):
+    """A step of the agent's plan."""
 
-    type: Literal["session_state"]
+    content: str
+    """Description of the step."""
+    priority: Literal["high", "medium", "low"]
+    """Importance of the step."""
+    status: Literal["pending", "in_progress", "completed"]
+    """Progress of the step."""
+
+
+class PlanUpdated(TypedDict):
+    """The agent's plan changed."""
+
+    type: Literal["plan.updated"]
     sessionId: SessionId
     seq: Seq
     ts: UnixMillis
     """Time of the event, in Unix milliseconds."""
-    status: SessionStatus
-    """The new status."""
-    previous: SessionStatus
-    """The status before the change."""
-    reason: NotRequired[str]
-    """Reason for the change: `gateway_restarted`, an error code, or another short identifier such as `idle`."""
+    turnId: TurnId
+    entries: list[PlanEntry]
+    """All steps of the plan. They replace the earlier plan."""
 
 
 ClientTurnId: TypeAlias = str
@@ -1285,25 +1293,6 @@ class TurnStarted(TypedDict):
     """True if the turn was withdrawn from the queue. `turn_stopped` follows at once, and clients SHOULD show neither."""
 
 
-class TextDelta(TypedDict):
-    """A chunk of text written by the agent."""
-
-    type: Literal["text_delta"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    text: str
-    """Text to append to the agent's answer."""
-    messageId: NotRequired[str]
-    """Message that the text belongs to, if the agent identifies its messages. The text of each further message in a turn
-    begins with a blank line, so that messages stay apart when texts are joined.
-    """
-    media: NotRequired[Media]
-    """Media that the agent shows at this point. `text` describes it for clients that cannot display it."""
-
-
 class ModelUsage(TypedDict):
     """Tokens that a turn has used with one model."""
 
@@ -1350,6 +1339,369 @@ class TurnUsage(TypedDict):
     """Price of a turn that is not charged because the tenant was never granted credits. It counts against budgets and `maxCost`."""
 
 
+class TurnStopped(TypedDict):
+    """The turn was stopped by a user, or cut off by forking the session."""
+
+    type: Literal["turn_stopped"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    partialText: str
+    """Everything that the agent wrote before the turn was stopped. Truncated like `finalText` of `turn_complete`."""
+    usage: TurnUsage
+    userId: NotRequired[UserId]
+    """User who stopped or withdrew the turn. Absent if nobody did, or if that is not known."""
+    withdrawn: NotRequired[bool]
+    """True if the turn was withdrawn from the queue before it could run."""
+    untakenGuidance: NotRequired[Count]
+    """Number of the turn's last `steered` events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
+    guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
+    `turn_stopped` with `userId`, clients SHOULD return the text to its author.
+    """
+
+
+class Steered(TypedDict):
+    """A user sent guidance to the agent during the turn."""
+
+    type: Literal["steered"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    content: str
+    """The guidance."""
+    userId: UserId
+    """User who sent the guidance."""
+
+
+class QuestionAnswered(TypedDict):
+    """A question was answered or dismissed."""
+
+    type: Literal["question_answered"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    requestId: RequestId
+    """The question."""
+    answers: NotRequired[dict[str, Any]]
+    """Answers by the names of the question's `fields`, or `{"optionId": …}` if an option was chosen. Absent if dismissed."""
+    dismissed: bool
+    """True if the question was declined, or ended without an answer."""
+    userId: UserId
+    """User who answered the question or stopped the turn; `system` if the question ended for another reason."""
+
+
+class ApprovalResolved(TypedDict):
+    """A permission request was granted or rejected."""
+
+    type: Literal["approval_resolved"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    requestId: RequestId
+    """The permission request."""
+    optionId: NotRequired[OptionId]
+    """The chosen option. Absent if the request was dismissed."""
+    approved: bool
+    """True if the permission was granted."""
+    userId: UserId
+    """User who decided or stopped the turn; `system` if the request ended for another reason."""
+    byPolicy: NotRequired[bool]
+    """True if the policy of the turn, for example that of an automation, has decided in the name of the user."""
+
+
+Iteration: TypeAlias = int
+"""Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file."""
+
+FileMode: TypeAlias = Literal[
+    "file",
+    "executable",
+    "link",
+]
+"""Type of a version of a file. Absent if the gateway has not recorded it; the version is then a regular file, executable or not.
+- `file`: a regular file that is not executable.
+- `executable`: a regular file that its owner may run.
+- `link`: a symbolic link. The content of the version is its target, which is never followed.
+"""
+
+
+class FileBaseline(TypedDict):
+    """Version of a file that no separate event has reported, because the file was placed in the workspace outside of a turn. Its number is
+    one less than `iteration`, or `iteration` if the file was deleted.
+    """
+
+    size: Count
+    """Size in bytes."""
+    hash: ContentHash
+    """SHA-256 hash of the content."""
+    mode: NotRequired[FileMode]
+
+
+class FileRestored(TypedDict):
+    """A user restored a file to an earlier version, by itself or with the whole session. See `session_rewound`."""
+
+    type: Literal["file_restored"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    path: WorkspacePath
+    iteration: Iteration
+    """Number of the new version, which has the content of the earlier one. For a deleted file, its last version."""
+    size: Count
+    """Size in bytes; 0 for a deleted file."""
+    hash: ContentHash
+    """SHA-256 hash of this version. For a deleted file, that of its last version."""
+    mode: NotRequired[FileMode]
+    """Type of this version. Absent for a deleted file."""
+    change: Literal["created", "modified", "deleted"]
+    """Kind of change. A file is deleted if it did not exist at that time."""
+    baseline: NotRequired[FileBaseline]
+    """Version before this change. Present if no event has reported it."""
+    userId: UserId
+    """User who restored the file."""
+
+
+class SessionRewound(TypedDict):
+    """A user rewound turns. The events after `afterSeq` and before this one no longer belong to the conversation, and `get_history` omits
+    them. A `file_restored` follows for each file that has changed since.
+    """
+
+    type: Literal["session_rewound"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    fromTurnId: TurnId
+    """First turn that was rewound."""
+    afterSeq: Count
+    """`seq` of the last event before that turn; 0 if there is none."""
+    filesLeft: NotRequired[int]
+    """Number of files that keep their content, because the earlier one is unknown or not stored. Absent if there are none."""
+    pathsLeft: NotRequired[list[WorkspacePath]]
+    """Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`."""
+    checkpoint: NotRequired[GitObjectId]
+    """Checkpoint that the repository of the workspace is restored to. Absent if the turn had none. If git fails, `checkpoint.failed` follows."""
+    userId: UserId
+    """User who rewound the turns."""
+
+
+ConversationSummary: TypeAlias = str
+"""Summary of the earlier work that the agent of a new conversation receives."""
+
+
+class ConversationStarted(TypedDict):
+    """A user started a new conversation. The agent knows none of the turns before this event, which `get_history` still returns. A rewind of
+    one of those turns continues its conversation, with the agent that the session has at the time of the rewind.
+    """
+
+    type: Literal["conversation.started"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    agentType: AgentType
+    """Agent type of the session from this event on."""
+    previousAgentType: NotRequired[AgentType]
+    """Agent type of the session before this event. Absent if it is the same."""
+    takesOver: NotRequired[Literal["usageLimit", "signIn", "credits"]]
+    """Present if the agent takes over a paused session: the reason of the pause."""
+    summary: NotRequired[ConversationSummary]
+    """Summary that the agent receives. Absent if there is none."""
+    userId: UserId
+    """User who started the conversation."""
+
+
+class SessionState(TypedDict):
+    """The status of a session changed."""
+
+    type: Literal["session_state"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    status: SessionStatus
+    """The new status."""
+    previous: SessionStatus
+    """The status before the change."""
+    reason: NotRequired[str]
+    """Reason for the change: `gateway_restarted`, an error code, or another short identifier such as `idle`."""
+
+
+Prompt: TypeAlias = str
+"""Text that a user sends to an agent."""
+
+
+class ChangedTurn(TypedDict):
+    """New text of a queued turn."""
+
+    turnId: TurnId
+    text: Prompt
+    """The new prompt."""
+
+
+class QueueUpdated(TypedDict):
+    """A user changed the text of a queued turn, moved it, or withdrew it."""
+
+    type: Literal["queue.updated"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    order: list[TurnId]
+    """IDs of the queued turns after the change, in the order in which they will run."""
+    changed: NotRequired[ChangedTurn]
+    """The turn whose text was changed. Absent if no text was changed."""
+    withdrawn: NotRequired[TurnId]
+    """The turn that was withdrawn. Absent if none was."""
+    userId: UserId
+    """User who made the change."""
+
+
+class SessionMode(TypedDict):
+    """A mode that an agent can work in."""
+
+    modeId: str
+    """ID of the mode."""
+    name: str
+    """Label of the mode."""
+    description: NotRequired[str]
+    """Explanation of the mode."""
+
+
+class SessionModes(TypedDict):
+    """The modes that an agent can work in, and the current one."""
+
+    currentModeId: str
+    """The `modeId` of the current mode."""
+    available: list[SessionMode]
+    """All modes of the agent."""
+
+
+class SessionOptionChoice(TypedDict):
+    """A value that an option can have."""
+
+    value: str
+    """Value to set the option to."""
+    name: str
+    """Label of the choice."""
+    description: NotRequired[str]
+    """Explanation of the choice."""
+    group: NotRequired[str]
+    """Group heading for this choice."""
+
+
+class SessionOption(TypedDict):
+    """A configurable option of an agent, for example its model."""
+
+    optionId: str
+    """ID of the option."""
+    name: str
+    """Label of the option."""
+    description: NotRequired[str]
+    """Explanation of the option."""
+    category: NotRequired[str]
+    """Purpose of the option: `mode`, `model`, `model_config`, `thought_level`, or a custom name that begins with `_`."""
+    kind: Literal["select", "boolean"]
+    """`select` for one of several `choices`, `boolean` for on or off."""
+    value: Union[str, bool]
+    """Current value: the `value` of a choice for a `select`, else a boolean."""
+    choices: NotRequired[list[SessionOptionChoice]]
+    """Possible values of a `select`."""
+
+
+class AgentAccount(TypedDict):
+    """Sign-in state of an agent, as the agent reports it. A provider may still reject the key of an agent that is signed in."""
+
+    signedIn: bool
+    """False if the agent has neither a key nor a sign-in."""
+    method: NotRequired[str]
+    """The agent's name for its kind of sign-in, for example `ChatGPT Plus` or `Anthropic API key`."""
+    email: NotRequired[str]
+    """Email address of the account."""
+    organization: NotRequired[str]
+    """Organization of the account."""
+
+
+OptionValue: TypeAlias = str
+"""Text value of an agent's option."""
+
+
+class SettingValues(TypedDict):
+    """Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other
+    fields here fails with `INVALID_MESSAGE`.
+
+    A later change takes precedence over the values of the new session or its automation, these over the project's, and these over the
+    catalogue's. A project's values apply only to sessions that are created afterwards, and not if they have another agent than the project
+    names. A chosen value stays with the session after a restart, a rewind, a fork or an import.
+
+    Changes by the agent count too, for example when it leaves its plan mode, and a rewind undoes those of the rewound turns. The first
+    answer to a plan of Claude Code returns to the mode from before the plan mode, and so does an approval by a policy.
+
+    If the agent does not accept a value, turns fail with `AGENT_FAILED` until the value is changed or reset. Not every model has every
+    option, so the gateway skips a missing option that the agent had before, unless it is the mode. It also skips a missing option of the
+    catalogue in a session with its own model.
+
+    In development mode, the agent's own mode follows the user's `permissions.defaultMode` for Claude Code, and `~/.codex/config.toml` for
+    Codex. If Codex has no mode for those permissions, it starts in the closest one that permits no more.
+    """
+
+    modeId: NotRequired[str]
+    """ID of the mode."""
+    options: NotRequired[dict[str, Union[OptionValue, bool]]]
+    """Values of options by option ID, for example `model`."""
+
+
+class SettingsUpdated(TypedDict):
+    """The agent's modes, options or sign-in state changed. Always carries all of them. `set_mode` and `set_option` change them."""
+
+    type: Literal["settings.updated"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    modes: Optional[SessionModes]
+    """Available modes and the current one; null if the agent has no modes or has not reported any yet."""
+    options: list[SessionOption]
+    """All options with their current values."""
+    account: NotRequired[AgentAccount]
+    """Sign-in state. Absent if the agent reports none."""
+    userId: NotRequired[UserId]
+    """User who made the change. Absent if the agent made it, or if it is the default of a project."""
+    chosen: NotRequired[SettingValues]
+    """Values that were chosen with this event, also if the agent had them before. The log of a session that is created with settings begins
+    with such an event, before the agent has reported any.
+    """
+    isReset: NotRequired[bool]
+    """True if the user has discarded all values that were chosen before."""
+
+
+class TextDelta(TypedDict):
+    """A chunk of text written by the agent."""
+
+    type: Literal["text_delta"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    text: str
+    """Text to append to the agent's answer."""
+    messageId: NotRequired[str]
+    """Message that the text belongs to, if the agent identifies its messages. The text of each further message in a turn
+    begins with a blank line, so that messages stay apart when texts are joined.
+    """
+    media: NotRequired[Media]
+    """Media that the agent shows at this point. `text` describes it for clients that cannot display it."""
+
+
 class TurnComplete(TypedDict):
     """The agent ended the turn.
 
@@ -1391,29 +1743,6 @@ class TurnComplete(TypedDict):
     """
 
 
-class TurnStopped(TypedDict):
-    """The turn was stopped by a user, or cut off by forking the session."""
-
-    type: Literal["turn_stopped"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    partialText: str
-    """Everything that the agent wrote before the turn was stopped. Truncated like `finalText` of `turn_complete`."""
-    usage: TurnUsage
-    userId: NotRequired[UserId]
-    """User who stopped or withdrew the turn. Absent if nobody did, or if that is not known."""
-    withdrawn: NotRequired[bool]
-    """True if the turn was withdrawn from the queue before it could run."""
-    untakenGuidance: NotRequired[Count]
-    """Number of the turn's last `steered` events whose guidance the agent has not taken. Absent if there are none. The gateway sends that
-    guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
-    `turn_stopped` with `userId`, clients SHOULD return the text to its author.
-    """
-
-
 class TurnError(TypedDict):
     """The turn failed."""
 
@@ -1443,21 +1772,6 @@ class TurnError(TypedDict):
     guidance as the next prompt, in the name of its author. It does not if a user or the gateway has stopped the turn. After a
     `turn_stopped` with `userId`, clients SHOULD return the text to its author.
     """
-
-
-class Steered(TypedDict):
-    """A user sent guidance to the agent during the turn."""
-
-    type: Literal["steered"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    content: str
-    """The guidance."""
-    userId: UserId
-    """User who sent the guidance."""
 
 
 class ThinkingStart(TypedDict):
@@ -1615,46 +1929,6 @@ class ToolError(TypedDict):
     """True if the turn ended before the tool call. The outcome of the tool call is then unknown."""
 
 
-class QuestionAnswered(TypedDict):
-    """A question was answered or dismissed."""
-
-    type: Literal["question_answered"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    requestId: RequestId
-    """The question."""
-    answers: NotRequired[dict[str, Any]]
-    """Answers by the names of the question's `fields`, or `{"optionId": …}` if an option was chosen. Absent if dismissed."""
-    dismissed: bool
-    """True if the question was declined, or ended without an answer."""
-    userId: UserId
-    """User who answered the question or stopped the turn; `system` if the question ended for another reason."""
-
-
-class ApprovalResolved(TypedDict):
-    """A permission request was granted or rejected."""
-
-    type: Literal["approval_resolved"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    requestId: RequestId
-    """The permission request."""
-    optionId: NotRequired[OptionId]
-    """The chosen option. Absent if the request was dismissed."""
-    approved: bool
-    """True if the permission was granted."""
-    userId: UserId
-    """User who decided or stopped the turn; `system` if the request ended for another reason."""
-    byPolicy: NotRequired[bool]
-    """True if the policy of the turn, for example that of an automation, has decided in the name of the user."""
-
-
 class TerminalStream(TypedDict):
     """A chunk of terminal output."""
 
@@ -1741,64 +2015,6 @@ class SandboxRemoved(TypedDict):
     """Human-readable status message."""
 
 
-class SandboxLimitExceeded(TypedDict):
-    """The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with
-    `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again.
-
-    The whole sandbox is killed if temporary files are the cause, or at the fourth time within 10 seconds.
-    """
-
-    type: Literal["sandbox.limit_exceeded"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: NotRequired[TurnId]
-    """The running turn. Absent if a program in the background has exceeded the limit between turns."""
-    resource: Literal["processes", "memory", "disk"]
-    """- `processes`: processes and threads.
-    - `memory`: memory of the processes, and temporary files. The limit is lower while the sessions of a gateway use up its memory.
-    - `disk`: the session has written to a disk whose free space is below the reserve.
-    """
-    limit: Count
-    """Maximum number of processes and threads, maximum bytes of memory, or bytes that must stay free on the disk."""
-    killed: Literal["program", "sandbox", "nothing"]
-    """- `program`: one program was killed, with those that it had started.
-    - `sandbox`: all programs were killed, including the agent, and the temporary files were deleted.
-    - `nothing`: the program that wrote to the disk had already finished.
-    """
-    program: NotRequired[str]
-    """Name that the killed program had given itself. Present if `killed` is `program`."""
-    setting: str
-    """Setting that changes the limit: a variable such as `SANDBOX_MEMORY`, or a field of the agent's entry such as `sandbox.memory`."""
-    message: ErrorMessage
-    """Explanation of all this for users."""
-
-
-class PlanEntry(TypedDict):
-    """A step of the agent's plan."""
-
-    content: str
-    """Description of the step."""
-    priority: Literal["high", "medium", "low"]
-    """Importance of the step."""
-    status: Literal["pending", "in_progress", "completed"]
-    """Progress of the step."""
-
-
-class PlanUpdated(TypedDict):
-    """The agent's plan changed."""
-
-    type: Literal["plan.updated"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    entries: list[PlanEntry]
-    """All steps of the plan. They replace the earlier plan."""
-
-
 class AgentCommand(TypedDict):
     """A command that an agent understands. Send it as a prompt of the form `/name …`."""
 
@@ -1820,124 +2036,6 @@ class CommandsUpdated(TypedDict):
     """Time of the event, in Unix milliseconds."""
     commands: list[AgentCommand]
     """All commands that the agent understands. They replace the earlier ones."""
-
-
-class SessionMode(TypedDict):
-    """A mode that an agent can work in."""
-
-    modeId: str
-    """ID of the mode."""
-    name: str
-    """Label of the mode."""
-    description: NotRequired[str]
-    """Explanation of the mode."""
-
-
-class SessionModes(TypedDict):
-    """The modes that an agent can work in, and the current one."""
-
-    currentModeId: str
-    """The `modeId` of the current mode."""
-    available: list[SessionMode]
-    """All modes of the agent."""
-
-
-class SessionOptionChoice(TypedDict):
-    """A value that an option can have."""
-
-    value: str
-    """Value to set the option to."""
-    name: str
-    """Label of the choice."""
-    description: NotRequired[str]
-    """Explanation of the choice."""
-    group: NotRequired[str]
-    """Group heading for this choice."""
-
-
-class SessionOption(TypedDict):
-    """A configurable option of an agent, for example its model."""
-
-    optionId: str
-    """ID of the option."""
-    name: str
-    """Label of the option."""
-    description: NotRequired[str]
-    """Explanation of the option."""
-    category: NotRequired[str]
-    """Purpose of the option: `mode`, `model`, `model_config`, `thought_level`, or a custom name that begins with `_`."""
-    kind: Literal["select", "boolean"]
-    """`select` for one of several `choices`, `boolean` for on or off."""
-    value: Union[str, bool]
-    """Current value: the `value` of a choice for a `select`, else a boolean."""
-    choices: NotRequired[list[SessionOptionChoice]]
-    """Possible values of a `select`."""
-
-
-class AgentAccount(TypedDict):
-    """Sign-in state of an agent, as the agent reports it. A provider may still reject the key of an agent that is signed in."""
-
-    signedIn: bool
-    """False if the agent has neither a key nor a sign-in."""
-    method: NotRequired[str]
-    """The agent's name for its kind of sign-in, for example `ChatGPT Plus` or `Anthropic API key`."""
-    email: NotRequired[str]
-    """Email address of the account."""
-    organization: NotRequired[str]
-    """Organization of the account."""
-
-
-OptionValue: TypeAlias = str
-"""Text value of an agent's option."""
-
-
-class SettingValues(TypedDict):
-    """Values for the mode and the options of an agent. `GET /api/v1/agents/{agentType}/settings` lists those on offer. A request with other
-    fields here fails with `INVALID_MESSAGE`.
-
-    A later change takes precedence over the values of the new session or its automation, these over the project's, and these over the
-    catalogue's. A project's values apply only to sessions that are created afterwards, and not if they have another agent than the project
-    names. A chosen value stays with the session after a restart, a rewind, a fork or an import.
-
-    Changes by the agent count too, for example when it leaves its plan mode, and a rewind undoes those of the rewound turns. The first
-    answer to a plan of Claude Code returns to the mode from before the plan mode, and so does an approval by a policy.
-
-    If the agent does not accept a value, turns fail with `AGENT_FAILED` until the value is changed or reset. Not every model has every
-    option, so the gateway skips a missing option that the agent had before, unless it is the mode. It also skips a missing option of the
-    catalogue in a session with its own model.
-
-    In development mode, the agent's own mode follows the user's `permissions.defaultMode` for Claude Code, and `~/.codex/config.toml` for
-    Codex. If Codex has no mode for those permissions, it starts in the closest one that permits no more.
-    """
-
-    modeId: NotRequired[str]
-    """ID of the mode."""
-    options: NotRequired[dict[str, Union[OptionValue, bool]]]
-    """Values of options by option ID, for example `model`."""
-
-
-class SettingsUpdated(TypedDict):
-    """The agent's modes, options or sign-in state changed. Always carries all of them. `set_mode` and `set_option` change them."""
-
-    type: Literal["settings.updated"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    modes: Optional[SessionModes]
-    """Available modes and the current one; null if the agent has no modes or has not reported any yet."""
-    options: list[SessionOption]
-    """All options with their current values."""
-    account: NotRequired[AgentAccount]
-    """Sign-in state. Absent if the agent reports none."""
-    userId: NotRequired[UserId]
-    """User who made the change. Absent if the agent made it, or if it is the default of a project."""
-    chosen: NotRequired[SettingValues]
-    """Values that were chosen with this event, also if the agent had them before. The log of a session that is created with settings begins
-    with such an event, before the agent has reported any.
-    """
-    isReset: NotRequired[bool]
-    """True if the user has discarded all values that were chosen before."""
 
 
 class ContextSize(TypedDict):
@@ -1984,33 +2082,6 @@ class UsageUpdated(TypedDict):
     """Price so far of a turn that is not charged, as in `TurnUsage`."""
 
 
-Iteration: TypeAlias = int
-"""Version number of a file. Starts at 1, and increases by 1 whenever a turn or a user has changed the file."""
-
-FileMode: TypeAlias = Literal[
-    "file",
-    "executable",
-    "link",
-]
-"""Type of a version of a file. Absent if the gateway has not recorded it; the version is then a regular file, executable or not.
-- `file`: a regular file that is not executable.
-- `executable`: a regular file that its owner may run.
-- `link`: a symbolic link. The content of the version is its target, which is never followed.
-"""
-
-
-class FileBaseline(TypedDict):
-    """Version of a file that no separate event has reported, because the file was placed in the workspace outside of a turn. Its number is
-    one less than `iteration`, or `iteration` if the file was deleted.
-    """
-
-    size: Count
-    """Size in bytes."""
-    hash: ContentHash
-    """SHA-256 hash of the content."""
-    mode: NotRequired[FileMode]
-
-
 class FileChanged(TypedDict):
     """A file of the workspace was created, modified or deleted. Not reported are files in the tool folders `.git`,
     `node_modules`, `.venv`, `__pycache__` and `.cache`, and in folders that a `.gitignore` file excludes.
@@ -2048,103 +2119,29 @@ class FileChanged(TypedDict):
     """
 
 
-WorkerLabel: TypeAlias = str
-"""Property of a worker in a cluster, for example `gpu` or `zone=eu`."""
+class FileSaved(TypedDict):
+    """A user saved a file of the workspace. The event belongs to no turn, but can occur during one."""
 
-
-class AgentStarting(TypedDict):
-    """The agent is still starting. Sent about once a second while the agent's program writes to its standard error, less
-    often the longer the start takes, and occasionally while the program is silent.
-    """
-
-    type: Literal["agent.starting"]
+    type: Literal["file_saved"]
     sessionId: SessionId
     seq: Seq
     ts: UnixMillis
     """Time of the event, in Unix milliseconds."""
-    turnId: NotRequired[TurnId]
-    """Turn that waits for the agent. Absent if none does."""
-    elapsedMs: Count
-    """Time since the start began, in milliseconds."""
-    output: NotRequired[ErrorMessage]
-    """Newest lines that the program has written to its standard error since the last event of this type, without secrets
-    and paths. Absent if it has written none. While the gateway installs the program, the progress of that.
-    """
-    isWaiting: NotRequired[bool]
-    """True if the start has not begun, because the gateway runs its maximum number of agents, or because the session has no worker.
-    `output` then says so. Another event of this type follows when the reason changes, and when the start begins.
-
-    A waiting turn can be stopped, and its session is `activating`. Drains, restarts and the time limits of automations treat it as a
-    running turn, but `startMs` begins after the wait. The gateway shares its agents by these rules:
-
-    - Agent programs count towards the limit, also when they are tested or draft a text. Language models, agents on Podium, demo agents,
-    sign-ins and terminals do not count.
-    - The least recently used idle agent is stopped first, unless it has background work.
-    - The tenant with the fewest working agents is next. Within a tenant, people come first, and among them the one with the fewest agents.
-    - Comparisons, reviews and automations together get at most three quarters of the limit, and at least one agent.
-    - Between two of its queued turns, a session gives way to a tenant that has no agent, or at least two fewer.
-    - An agent that has waited 30 minutes for an answer, or has had only background work for that long, is stopped if another one needs its
-    place. Its turn then fails. A comparison, review or automation never ends a person's turn.
-    - If an agent calls another session on the same gateway, that turn runs beyond the limit once a result of the agent's tools has named
-    its `turnId`. Such turns run one at a time, and so do the turns that they call. Deeper calls wait.
-    - If no agent could start for an hour, the turns that have waited so long fail with `AGENT_UNAVAILABLE`.
-    """
-    workerLabels: NotRequired[list[WorkerLabel]]
-    """Labels of the worker for which the turn waits, because the cluster has no such worker; empty if any would do. Absent if it waits for
-    another agent to finish, or does not wait.
-    """
-
-
-class AgentRetrying(TypedDict):
-    """The agent waits before it sends a request to its model again. The session stays `running`, and the turn can be steered and stopped.
-    Sent before each wait. The turn fails if the endpoint has not answered the request within `modelRetryTime`.
-    """
-
-    type: Literal["agent.retrying"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    reason: Literal["overloaded", "rate_limited"]
-    """Cause of the wait.
-    - `overloaded`: the endpoint is overloaded or temporarily unavailable.
-    - `rate_limited`: the agent's key has reached a rate limit.
-    """
-    retryAt: UnixMillis
-    """Time at which the agent sends its request again, in Unix milliseconds."""
-    message: NotRequired[ErrorMessage]
-    """Explanation given by the endpoint. Absent if it gave none."""
-
-
-Prompt: TypeAlias = str
-"""Text that a user sends to an agent."""
-
-
-class ChangedTurn(TypedDict):
-    """New text of a queued turn."""
-
-    turnId: TurnId
-    text: Prompt
-    """The new prompt."""
-
-
-class QueueUpdated(TypedDict):
-    """A user changed the text of a queued turn, moved it, or withdrew it."""
-
-    type: Literal["queue.updated"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    order: list[TurnId]
-    """IDs of the queued turns after the change, in the order in which they will run."""
-    changed: NotRequired[ChangedTurn]
-    """The turn whose text was changed. Absent if no text was changed."""
-    withdrawn: NotRequired[TurnId]
-    """The turn that was withdrawn. Absent if none was."""
+    path: WorkspacePath
+    iteration: Iteration
+    """Number of the new version."""
+    size: Count
+    """Size in bytes."""
+    hash: ContentHash
+    """SHA-256 hash of this version."""
+    mode: NotRequired[FileMode]
+    """Type of this version."""
+    change: Literal["created", "modified"]
+    """Kind of change."""
+    baseline: NotRequired[FileBaseline]
+    """Version before this change. Present if no event has reported it."""
     userId: UserId
-    """User who made the change."""
+    """User who saved the file."""
 
 
 SkippedReason: TypeAlias = Union[
@@ -2176,236 +2173,6 @@ class FilesSkipped(TypedDict):
     count: int
     """Number of files, as far as they were counted."""
     reason: SkippedReason
-
-
-class SubagentText(TypedDict):
-    """A chunk of text written by a sub-agent. It is not part of the turn's answer: `finalText` and the history omit it."""
-
-    type: Literal["subagent.text"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    parentToolCallId: ToolCallId
-    """Tool call that started the sub-agent, as in `tool_call_start`."""
-    kind: Literal["message", "thought"]
-    """`message` for text that the sub-agent writes, `thought` for its reasoning."""
-    text: str
-    """Text to append to the sub-agent's message or reasoning."""
-
-
-class ProgramFile(TypedDict):
-    """A file of a repository by which an agent or git would start programs, skip questions or use another model."""
-
-    path: str
-    """Path within the repository."""
-    lines: list[str]
-    """Its settings or its lines, as plain text. For a pull request, those that it adds begin with `+`, and those that it removes with `-`."""
-    isShortened: NotRequired[bool]
-    """True if the file has more or longer lines than `lines` shows."""
-
-
-class TrustRequest(TypedDict):
-    """The parts of a repository that stay unused until somebody accepts them. To accept, update the repository with `acceptance`.
-
-    Without consent, the first turn has an `agent.notice` with the code `LEFT_OUT`, whose `consent` is such a request. The gateway keeps the
-    files out of the working tree with a sparse checkout.
-
-    A pull request gets the settings of its base, or those of the default branch if the gateway cannot ask the server for the base. In a
-    fork's pull request, `package.json` keeps the base's version if the base's hooks or MCP servers use npm, and likewise for `make` and
-    `uv`. A symlink in the place of a folder of settings stays out even after the rest was accepted.
-    """
-
-    repositoryId: RepositoryId
-    files: list[ProgramFile]
-    """The most important files: settings first, then the scripts that they run."""
-    moreFiles: Count
-    """Number of further files."""
-    commands: list[str]
-    """Saved commands of the repository that would run the code of a fork's pull request without a sandbox."""
-    acceptance: dict[str, Any]
-    """Fields for the `PATCH` of the repository. Running agents use the accepted files from their next turn."""
-
-
-class AgentNotice(TypedDict):
-    """The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.
-    A notice from outside of a turn is sent in the next turn.
-    """
-
-    type: Literal["agent.notice"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    severity: Literal["info", "warning", "error"]
-    """Importance of the notice. An `error` does not end the turn."""
-    title: str
-    """Summary in plain text."""
-    description: NotRequired[str]
-    """Details or advice in plain text."""
-    code: NotRequired[str]
-    """Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
-    connection, and `description` explains how it can be permitted. A turn has one such notice for each of at most five hosts, and one
-    without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
-    the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
-    """
-    host: NotRequired[str]
-    """The destination of a rejected connection, as `host:port`."""
-    isGrantable: NotRequired[bool]
-    """True if members could permit `host` when it was rejected. The host grants of the session say whether the caller can do so now."""
-    consent: NotRequired[TrustRequest]
-    """With `LEFT_OUT`: the parts that somebody can accept. Absent if there are none."""
-
-
-class ContextRestored(TypedDict):
-    """Reports whether a newly started agent knows the session's earlier conversation. Sent in the agent's first turn, before
-    its output. Not sent if there is no earlier conversation.
-    """
-
-    type: Literal["context.restored"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    how: Literal["loaded", "retold", "lost"]
-    """Source of the agent's knowledge about the conversation.
-    - `loaded`: the agent has reopened its former session, including its own work there.
-    - `retold`: the agent has a new session, and its prompt includes the newest messages of the conversation.
-    - `lost`: the agent does not know the conversation.
-    """
-    messages: Count
-    """Number of messages included in the prompt; 0 unless `how` is `retold`."""
-    leftOut: NotRequired[Count]
-    """Number of older messages that the agent did not receive because they exceed `retoldBytes`. Absent if `how` is
-    `loaded`, or if the log could not be read.
-    """
-    reason: NotRequired[ErrorMessage]
-    """Reason why the agent did not reopen its former session, or why the conversation is lost."""
-    isIntended: NotRequired[bool]
-    """True if `how` is `lost` because a user has asked for that: see `conversation.started`. Absent otherwise."""
-
-
-class McpServerFailed(TypedDict):
-    """An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. Also sent
-    later if the gateway cannot reconnect a server or renew its token. A model agent tries the server again in each turn, an agent program
-    at its next start.
-    """
-
-    type: Literal["mcp_server.failed"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    turnId: TurnId
-    name: str
-    """Name of the server."""
-    reason: ErrorMessage
-    """Cause of the failure."""
-    needsConnection: NotRequired[bool]
-    """True if the session's creator has to connect the server by OAuth. Absent otherwise."""
-
-
-class FileRestored(TypedDict):
-    """A user restored a file to an earlier version, by itself or with the whole session. See `session_rewound`."""
-
-    type: Literal["file_restored"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    path: WorkspacePath
-    iteration: Iteration
-    """Number of the new version, which has the content of the earlier one. For a deleted file, its last version."""
-    size: Count
-    """Size in bytes; 0 for a deleted file."""
-    hash: ContentHash
-    """SHA-256 hash of this version. For a deleted file, that of its last version."""
-    mode: NotRequired[FileMode]
-    """Type of this version. Absent for a deleted file."""
-    change: Literal["created", "modified", "deleted"]
-    """Kind of change. A file is deleted if it did not exist at that time."""
-    baseline: NotRequired[FileBaseline]
-    """Version before this change. Present if no event has reported it."""
-    userId: UserId
-    """User who restored the file."""
-
-
-class FileSaved(TypedDict):
-    """A user saved a file of the workspace. The event belongs to no turn, but can occur during one."""
-
-    type: Literal["file_saved"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    path: WorkspacePath
-    iteration: Iteration
-    """Number of the new version."""
-    size: Count
-    """Size in bytes."""
-    hash: ContentHash
-    """SHA-256 hash of this version."""
-    mode: NotRequired[FileMode]
-    """Type of this version."""
-    change: Literal["created", "modified"]
-    """Kind of change."""
-    baseline: NotRequired[FileBaseline]
-    """Version before this change. Present if no event has reported it."""
-    userId: UserId
-    """User who saved the file."""
-
-
-class SessionRewound(TypedDict):
-    """A user rewound turns. The events after `afterSeq` and before this one no longer belong to the conversation, and `get_history` omits
-    them. A `file_restored` follows for each file that has changed since.
-    """
-
-    type: Literal["session_rewound"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    fromTurnId: TurnId
-    """First turn that was rewound."""
-    afterSeq: Count
-    """`seq` of the last event before that turn; 0 if there is none."""
-    filesLeft: NotRequired[int]
-    """Number of files that keep their content, because the earlier one is unknown or not stored. Absent if there are none."""
-    pathsLeft: NotRequired[list[WorkspacePath]]
-    """Paths of these files in alphabetical order, as far as they are known, and at most `rewindPaths`."""
-    checkpoint: NotRequired[GitObjectId]
-    """Checkpoint that the repository of the workspace is restored to. Absent if the turn had none. If git fails, `checkpoint.failed` follows."""
-    userId: UserId
-    """User who rewound the turns."""
-
-
-ConversationSummary: TypeAlias = str
-"""Summary of the earlier work that the agent of a new conversation receives."""
-
-
-class ConversationStarted(TypedDict):
-    """A user started a new conversation. The agent knows none of the turns before this event, which `get_history` still returns. A rewind of
-    one of those turns continues its conversation, with the agent that the session has at the time of the rewind.
-    """
-
-    type: Literal["conversation.started"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    agentType: AgentType
-    """Agent type of the session from this event on."""
-    previousAgentType: NotRequired[AgentType]
-    """Agent type of the session before this event. Absent if it is the same."""
-    takesOver: NotRequired[Literal["usageLimit", "signIn", "credits"]]
-    """Present if the agent takes over a paused session: the reason of the pause."""
-    summary: NotRequired[ConversationSummary]
-    """Summary that the agent receives. Absent if there is none."""
-    userId: UserId
-    """User who started the conversation."""
 
 
 class SkippedPath(TypedDict):
@@ -2597,25 +2364,6 @@ class CommitCreated(TypedDict):
     """`gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation."""
 
 
-class CommitDelivered(TypedDict):
-    """A user has brought a commit into the repository's folder, or pushed it. A rewind does not undo that."""
-
-    type: Literal["commit.delivered"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    commit: GitObjectId
-    how: Literal["branch", "merge", "apply", "push"]
-    """Way of the delivery; see `DeliveryKind`."""
-    branch: NotRequired[str]
-    """Branch that has the commit now. Absent for `apply`."""
-    userId: UserId
-    """User who delivered the commit."""
-    doneBy: NotRequired[Literal["gateway"]]
-    """`gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation."""
-
-
 class BranchUpdated(TypedDict):
     """A user has updated the session's branch from another one, or has continued or aborted an unfinished operation of git."""
 
@@ -2638,6 +2386,25 @@ class BranchUpdated(TypedDict):
     """`gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation."""
 
 
+class CommitDelivered(TypedDict):
+    """A user has brought a commit into the repository's folder, or pushed it. A rewind does not undo that."""
+
+    type: Literal["commit.delivered"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    commit: GitObjectId
+    how: Literal["branch", "merge", "apply", "push"]
+    """Way of the delivery; see `DeliveryKind`."""
+    branch: NotRequired[str]
+    """Branch that has the commit now. Absent for `apply`."""
+    userId: UserId
+    """User who delivered the commit."""
+    doneBy: NotRequired[Literal["gateway"]]
+    """`gateway` if the gateway has done it on behalf of `userId`, as in a landing or an automation."""
+
+
 class PullRequestUpdated(TypedDict):
     """The session's pull request was created or found, or one of its fields has changed."""
 
@@ -2647,6 +2414,286 @@ class PullRequestUpdated(TypedDict):
     ts: UnixMillis
     """Time of the event, in Unix milliseconds."""
     pullRequest: SessionPullRequest
+
+
+ProcessId: TypeAlias = str
+"""ID of a process that the gateway runs for a session."""
+
+
+class ProcessStarted(TypedDict):
+    """The gateway has started a command in the workspace."""
+
+    type: Literal["process.started"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    processId: ProcessId
+    purpose: Union[str, Literal["setup"]]
+    """`setup` is the `setupCommand` of the session's repository. The first turn waits for it."""
+    command: str
+    """The command line."""
+
+
+class ProcessOutput(TypedDict):
+    """Output of a running command, without secrets."""
+
+    type: Literal["process.output"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    processId: ProcessId
+    data: str
+    """Next part of the standard output and standard error."""
+
+
+class ProcessExited(TypedDict):
+    """A command of `process.started` has ended."""
+
+    type: Literal["process.exited"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    processId: ProcessId
+    exitCode: Optional[int]
+    """Exit code; null if the command was killed or could not be started."""
+    message: NotRequired[ErrorMessage]
+    """Reason why there is no exit code."""
+
+
+class ProgramFile(TypedDict):
+    """A file of a repository by which an agent or git would start programs, skip questions or use another model."""
+
+    path: str
+    """Path within the repository."""
+    lines: list[str]
+    """Its settings or its lines, as plain text. For a pull request, those that it adds begin with `+`, and those that it removes with `-`."""
+    isShortened: NotRequired[bool]
+    """True if the file has more or longer lines than `lines` shows."""
+
+
+class TrustRequest(TypedDict):
+    """The parts of a repository that stay unused until somebody accepts them. To accept, update the repository with `acceptance`.
+
+    Without consent, the first turn has an `agent.notice` with the code `LEFT_OUT`, whose `consent` is such a request. The gateway keeps the
+    files out of the working tree with a sparse checkout.
+
+    A pull request gets the settings of its base, or those of the default branch if the gateway cannot ask the server for the base. In a
+    fork's pull request, `package.json` keeps the base's version if the base's hooks or MCP servers use npm, and likewise for `make` and
+    `uv`. A symlink in the place of a folder of settings stays out even after the rest was accepted.
+    """
+
+    repositoryId: RepositoryId
+    files: list[ProgramFile]
+    """The most important files: settings first, then the scripts that they run."""
+    moreFiles: Count
+    """Number of further files."""
+    commands: list[str]
+    """Saved commands of the repository that would run the code of a fork's pull request without a sandbox."""
+    acceptance: dict[str, Any]
+    """Fields for the `PATCH` of the repository. Running agents use the accepted files from their next turn."""
+
+
+class AgentNotice(TypedDict):
+    """The agent reports something that is not part of its answer, for example a usage limit, a retry or a problem with its configuration.
+    A notice from outside of a turn is sent in the next turn.
+    """
+
+    type: Literal["agent.notice"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    severity: Literal["info", "warning", "error"]
+    """Importance of the notice. An `error` does not end the turn."""
+    title: str
+    """Summary in plain text."""
+    description: NotRequired[str]
+    """Details or advice in plain text."""
+    code: NotRequired[str]
+    """Kind of a notice that the gateway itself adds, for clients that act on it. `HOST_NOT_PERMITTED`: the session's sandbox has rejected a
+    connection, and `description` explains how it can be permitted. A turn has one such notice for each of at most five hosts, and one
+    without `host` for all further ones. `NOT_IN_SANDBOX`: a program may have failed because the sandbox lacks a variable or a service of
+    the gateway's machine. `LEFT_OUT`: the agent works without files or commands of its repository, for lack of consent.
+    """
+    host: NotRequired[str]
+    """The destination of a rejected connection, as `host:port`."""
+    isGrantable: NotRequired[bool]
+    """True if members could permit `host` when it was rejected. The host grants of the session say whether the caller can do so now."""
+    consent: NotRequired[TrustRequest]
+    """With `LEFT_OUT`: the parts that somebody can accept. Absent if there are none."""
+
+
+class AgentRetrying(TypedDict):
+    """The agent waits before it sends a request to its model again. The session stays `running`, and the turn can be steered and stopped.
+    Sent before each wait. The turn fails if the endpoint has not answered the request within `modelRetryTime`.
+    """
+
+    type: Literal["agent.retrying"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    reason: Literal["overloaded", "rate_limited"]
+    """Cause of the wait.
+    - `overloaded`: the endpoint is overloaded or temporarily unavailable.
+    - `rate_limited`: the agent's key has reached a rate limit.
+    """
+    retryAt: UnixMillis
+    """Time at which the agent sends its request again, in Unix milliseconds."""
+    message: NotRequired[ErrorMessage]
+    """Explanation given by the endpoint. Absent if it gave none."""
+
+
+WorkerLabel: TypeAlias = str
+"""Property of a worker in a cluster, for example `gpu` or `zone=eu`."""
+
+
+class AgentStarting(TypedDict):
+    """The agent is still starting. Sent about once a second while the agent's program writes to its standard error, less
+    often the longer the start takes, and occasionally while the program is silent.
+    """
+
+    type: Literal["agent.starting"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: NotRequired[TurnId]
+    """Turn that waits for the agent. Absent if none does."""
+    elapsedMs: Count
+    """Time since the start began, in milliseconds."""
+    output: NotRequired[ErrorMessage]
+    """Newest lines that the program has written to its standard error since the last event of this type, without secrets
+    and paths. Absent if it has written none. While the gateway installs the program, the progress of that.
+    """
+    isWaiting: NotRequired[bool]
+    """True if the start has not begun, because the gateway runs its maximum number of agents, or because the session has no worker.
+    `output` then says so. Another event of this type follows when the reason changes, and when the start begins.
+
+    A waiting turn can be stopped, and its session is `activating`. Drains, restarts and the time limits of automations treat it as a
+    running turn, but `startMs` begins after the wait. The gateway shares its agents by these rules:
+
+    - Agent programs count towards the limit, also when they are tested or draft a text. Language models, agents on Podium, demo agents,
+    sign-ins and terminals do not count.
+    - The least recently used idle agent is stopped first, unless it has background work.
+    - The tenant with the fewest working agents is next. Within a tenant, people come first, and among them the one with the fewest agents.
+    - Comparisons, reviews and automations together get at most three quarters of the limit, and at least one agent.
+    - Between two of its queued turns, a session gives way to a tenant that has no agent, or at least two fewer.
+    - An agent that has waited 30 minutes for an answer, or has had only background work for that long, is stopped if another one needs its
+    place. Its turn then fails. A comparison, review or automation never ends a person's turn.
+    - If an agent calls another session on the same gateway, that turn runs beyond the limit once a result of the agent's tools has named
+    its `turnId`. Such turns run one at a time, and so do the turns that they call. Deeper calls wait.
+    - If no agent could start for an hour, the turns that have waited so long fail with `AGENT_UNAVAILABLE`.
+    """
+    workerLabels: NotRequired[list[WorkerLabel]]
+    """Labels of the worker for which the turn waits, because the cluster has no such worker; empty if any would do. Absent if it waits for
+    another agent to finish, or does not wait.
+    """
+
+
+class ContextRestored(TypedDict):
+    """Reports whether a newly started agent knows the session's earlier conversation. Sent in the agent's first turn, before
+    its output. Not sent if there is no earlier conversation.
+    """
+
+    type: Literal["context.restored"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    how: Literal["loaded", "retold", "lost"]
+    """Source of the agent's knowledge about the conversation.
+    - `loaded`: the agent has reopened its former session, including its own work there.
+    - `retold`: the agent has a new session, and its prompt includes the newest messages of the conversation.
+    - `lost`: the agent does not know the conversation.
+    """
+    messages: Count
+    """Number of messages included in the prompt; 0 unless `how` is `retold`."""
+    leftOut: NotRequired[Count]
+    """Number of older messages that the agent did not receive because they exceed `retoldBytes`. Absent if `how` is
+    `loaded`, or if the log could not be read.
+    """
+    reason: NotRequired[ErrorMessage]
+    """Reason why the agent did not reopen its former session, or why the conversation is lost."""
+    isIntended: NotRequired[bool]
+    """True if `how` is `lost` because a user has asked for that: see `conversation.started`. Absent otherwise."""
+
+
+class SubagentText(TypedDict):
+    """A chunk of text written by a sub-agent. It is not part of the turn's answer: `finalText` and the history omit it."""
+
+    type: Literal["subagent.text"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    parentToolCallId: ToolCallId
+    """Tool call that started the sub-agent, as in `tool_call_start`."""
+    kind: Literal["message", "thought"]
+    """`message` for text that the sub-agent writes, `thought` for its reasoning."""
+    text: str
+    """Text to append to the sub-agent's message or reasoning."""
+
+
+class SandboxLimitExceeded(TypedDict):
+    """The programs of a session have exceeded a limit of its sandbox. The turn continues unless its agent was killed: it then fails with
+    `AGENT_FAILED` or `AGENT_UNAVAILABLE` and this `message`, and the next turn starts the agent again.
+
+    The whole sandbox is killed if temporary files are the cause, or at the fourth time within 10 seconds.
+    """
+
+    type: Literal["sandbox.limit_exceeded"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: NotRequired[TurnId]
+    """The running turn. Absent if a program in the background has exceeded the limit between turns."""
+    resource: Literal["processes", "memory", "disk"]
+    """- `processes`: processes and threads.
+    - `memory`: memory of the processes, and temporary files. The limit is lower while the sessions of a gateway use up its memory.
+    - `disk`: the session has written to a disk whose free space is below the reserve.
+    """
+    limit: Count
+    """Maximum number of processes and threads, maximum bytes of memory, or bytes that must stay free on the disk."""
+    killed: Literal["program", "sandbox", "nothing"]
+    """- `program`: one program was killed, with those that it had started.
+    - `sandbox`: all programs were killed, including the agent, and the temporary files were deleted.
+    - `nothing`: the program that wrote to the disk had already finished.
+    """
+    program: NotRequired[str]
+    """Name that the killed program had given itself. Present if `killed` is `program`."""
+    setting: str
+    """Setting that changes the limit: a variable such as `SANDBOX_MEMORY`, or a field of the agent's entry such as `sandbox.memory`."""
+    message: ErrorMessage
+    """Explanation of all this for users."""
+
+
+class McpServerFailed(TypedDict):
+    """An MCP server did not start or connect, so the agent runs without its tools. Sent in the agent's first turn, before its output. Also sent
+    later if the gateway cannot reconnect a server or renew its token. A model agent tries the server again in each turn, an agent program
+    at its next start.
+    """
+
+    type: Literal["mcp_server.failed"]
+    sessionId: SessionId
+    seq: Seq
+    ts: UnixMillis
+    """Time of the event, in Unix milliseconds."""
+    turnId: TurnId
+    name: str
+    """Name of the server."""
+    reason: ErrorMessage
+    """Cause of the failure."""
+    needsConnection: NotRequired[bool]
+    """True if the session's creator has to connect the server by OAuth. Absent otherwise."""
 
 
 ComparisonId: TypeAlias = str
@@ -2738,61 +2785,24 @@ class LandingUpdated(TypedDict):
     landing: LandingStatus
 
 
-ProcessId: TypeAlias = str
-"""ID of a process that the gateway runs for a session."""
-
-
-class ProcessStarted(TypedDict):
-    """The gateway has started a command in the workspace."""
-
-    type: Literal["process.started"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    processId: ProcessId
-    purpose: Union[str, Literal["setup"]]
-    """`setup` is the `setupCommand` of the session's repository. The first turn waits for it."""
-    command: str
-    """The command line."""
-
-
-class ProcessOutput(TypedDict):
-    """Output of a running command, without secrets."""
-
-    type: Literal["process.output"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    processId: ProcessId
-    data: str
-    """Next part of the standard output and standard error."""
-
-
-class ProcessExited(TypedDict):
-    """A command of `process.started` has ended."""
-
-    type: Literal["process.exited"]
-    sessionId: SessionId
-    seq: Seq
-    ts: UnixMillis
-    """Time of the event, in Unix milliseconds."""
-    processId: ProcessId
-    exitCode: Optional[int]
-    """Exit code; null if the command was killed or could not be started."""
-    message: NotRequired[ErrorMessage]
-    """Reason why there is no exit code."""
-
-
 DurableEvent: TypeAlias = Union[
-    SessionState,
+    QuestionRequested,
+    PermissionRequested,
+    PlanUpdated,
     TurnStarted,
+    TurnStopped,
+    Steered,
+    QuestionAnswered,
+    ApprovalResolved,
+    FileRestored,
+    SessionRewound,
+    ConversationStarted,
+    SessionState,
+    QueueUpdated,
+    SettingsUpdated,
     TextDelta,
     TurnComplete,
-    TurnStopped,
     TurnError,
-    Steered,
     ThinkingStart,
     ThinkingProgress,
     ThinkingComplete,
@@ -2802,33 +2812,16 @@ DurableEvent: TypeAlias = Union[
     ToolCallUpdate,
     ToolResult,
     ToolError,
-    QuestionRequested,
-    PermissionRequested,
-    QuestionAnswered,
-    ApprovalResolved,
     TerminalStream,
     TerminalComplete,
     SandboxProvisioning,
     SandboxInit,
     SandboxRemoved,
-    SandboxLimitExceeded,
-    PlanUpdated,
     CommandsUpdated,
-    SettingsUpdated,
     UsageUpdated,
     FileChanged,
-    AgentStarting,
-    AgentRetrying,
-    QueueUpdated,
-    FilesSkipped,
-    SubagentText,
-    AgentNotice,
-    ContextRestored,
-    McpServerFailed,
-    FileRestored,
     FileSaved,
-    SessionRewound,
-    ConversationStarted,
+    FilesSkipped,
     CheckpointCreated,
     CheckpointFailed,
     FilesLost,
@@ -2837,16 +2830,23 @@ DurableEvent: TypeAlias = Union[
     ChangesDiscarded,
     ChangesRestored,
     CommitCreated,
-    CommitDelivered,
     BranchUpdated,
+    CommitDelivered,
     PullRequestUpdated,
+    ProcessStarted,
+    ProcessOutput,
+    ProcessExited,
+    AgentNotice,
+    AgentRetrying,
+    AgentStarting,
+    ContextRestored,
+    SubagentText,
+    SandboxLimitExceeded,
+    McpServerFailed,
     ComparisonUpdated,
     ReviewUpdated,
     TestsUpdated,
     LandingUpdated,
-    ProcessStarted,
-    ProcessOutput,
-    ProcessExited,
 ]
 """Any event of a session's log."""
 
@@ -11017,13 +11017,23 @@ class TurnQueued(TypedDict):
 
 SessionStreamEvent: TypeAlias = Union[
     StateSnapshot,
-    SessionState,
+    QuestionRequested,
+    PermissionRequested,
+    PlanUpdated,
     TurnStarted,
+    TurnStopped,
+    Steered,
+    QuestionAnswered,
+    ApprovalResolved,
+    FileRestored,
+    SessionRewound,
+    ConversationStarted,
+    SessionState,
+    QueueUpdated,
+    SettingsUpdated,
     TextDelta,
     TurnComplete,
-    TurnStopped,
     TurnError,
-    Steered,
     ThinkingStart,
     ThinkingProgress,
     ThinkingComplete,
@@ -11033,33 +11043,16 @@ SessionStreamEvent: TypeAlias = Union[
     ToolCallUpdate,
     ToolResult,
     ToolError,
-    QuestionRequested,
-    PermissionRequested,
-    QuestionAnswered,
-    ApprovalResolved,
     TerminalStream,
     TerminalComplete,
     SandboxProvisioning,
     SandboxInit,
     SandboxRemoved,
-    SandboxLimitExceeded,
-    PlanUpdated,
     CommandsUpdated,
-    SettingsUpdated,
     UsageUpdated,
     FileChanged,
-    AgentStarting,
-    AgentRetrying,
-    QueueUpdated,
-    FilesSkipped,
-    SubagentText,
-    AgentNotice,
-    ContextRestored,
-    McpServerFailed,
-    FileRestored,
     FileSaved,
-    SessionRewound,
-    ConversationStarted,
+    FilesSkipped,
     CheckpointCreated,
     CheckpointFailed,
     FilesLost,
@@ -11068,16 +11061,23 @@ SessionStreamEvent: TypeAlias = Union[
     ChangesDiscarded,
     ChangesRestored,
     CommitCreated,
-    CommitDelivered,
     BranchUpdated,
+    CommitDelivered,
     PullRequestUpdated,
+    ProcessStarted,
+    ProcessOutput,
+    ProcessExited,
+    AgentNotice,
+    AgentRetrying,
+    AgentStarting,
+    ContextRestored,
+    SubagentText,
+    SandboxLimitExceeded,
+    McpServerFailed,
     ComparisonUpdated,
     ReviewUpdated,
     TestsUpdated,
     LandingUpdated,
-    ProcessStarted,
-    ProcessOutput,
-    ProcessExited,
     SessionSynced,
     TurnQueued,
     SessionDeleted,
