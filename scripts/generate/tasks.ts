@@ -6,7 +6,7 @@ export function withTaskOrder(openapi: OpenApi): OpenApi {
   if (listed === undefined) return openapi;
   const tags = declared.map(({ "x-task": _, ...tag }) => tag);
   const joining = (task: string) => declared.filter((tag) => tag["x-task"] === task).map(({ name }) => name);
-  const tasks = listed.map((task) => ({ ...task, tags: [...new Set([...task.tags, ...joining(task.name)])] }));
+  const tasks = listed.map((task) => ({ ...task, tags: [...task.tags, ...joining(task.name)] }));
   const order = tasks.flatMap((task) => task.tags);
   const untagged = Object.values(paths)
     .flatMap((item) => Object.values(item))

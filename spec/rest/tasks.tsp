@@ -1,5 +1,5 @@
 // The tasks of a reader, each with its tags. They order the reference and the OpenAPI document. Every tag belongs to one task.
-// A tag that names its task with `x-task` is added to the end of it.
+// Instead of being listed here, a tag can name its task with `x-task`. It then comes last.
 @OpenAPI.extension(
   "x-tagGroups",
   #[

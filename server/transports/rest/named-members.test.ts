@@ -22,5 +22,6 @@ test.each([
 });
 
 test("keys that name the same member are rejected", async () => {
-  await expect(replaced("Billing.writeBudget", { members: { "ada@acme.example": {}, ada: {} } })).rejects.toThrow("each member once");
+  const twice = replaced("Billing.writeBudget", { members: { "ada@acme.example": {}, ada: {} } });
+  await expect(twice).rejects.toMatchObject({ details: [{ path: "/body/members" }] });
 });
