@@ -23,5 +23,5 @@ test.each([
 
 test("keys that name the same member are rejected", async () => {
   const twice = replaced("Billing.writeBudget", { members: { "ada@acme.example": {}, ada: {} } });
-  await expect(twice).rejects.toMatchObject({ details: [{ path: "/body/members" }] });
+  await expect(twice).rejects.toMatchObject({ data: { details: [{ path: "/body/members" }] } });
 });

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Migration } from "../../../core/storage/schema/schema.ts";
 import { firstStatistics } from "./first-statistics.ts";
 import { fromSqlite, stepsSince } from "./from-sqlite.ts";
-import { scopedToTenant, TENANT, tenantView } from "./scopes.ts";
+import { inByteOrder, scopedToTenant, TENANT, tenantView } from "./scopes.ts";
 
 /* `query-plans.cluster.test.ts` runs derived migrations on PostgreSQL. */
 
@@ -22,7 +22,7 @@ test("the derived text stays the same, because released migrations contain it", 
   expect(fromSqlite(migration(sql))).toBe(
     [
       'CREATE TABLE registry_notes (number bigint, session_id text COLLATE "C" NOT NULL, ' +
-        `text text COLLATE "C" DEFAULT 'it''s -- UNIQUE;  (a,b)', score double precision, ${TENANT}, ` +
+        `text text COLLATE "C" DEFAULT 'it''s -- UNIQUE;  (a,b)', score double precision, ${inByteOrder(TENANT)}, ` +
         `PRIMARY KEY (tenant_id, number), UNIQUE (tenant_id, session_id), UNIQUE (tenant_id, text, score));${scopedToTenant("notes", "number")}`,
       "CREATE INDEX notes_by_score ON registry_notes (tenant_id, score, number) WHERE score > 0 AND text <> '';",
       "ALTER TABLE registry_sessions ADD notes bigint NOT NULL DEFAULT 0;",

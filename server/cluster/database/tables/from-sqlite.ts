@@ -1,6 +1,6 @@
 import type { Migration } from "../../../core/storage/schema/schema.ts";
 import { firstStatistics } from "./first-statistics.ts";
-import { scopedToTenant, TENANT, tenantView } from "./scopes.ts";
+import { inByteOrder, scopedToTenant, TENANT, tenantView } from "./scopes.ts";
 
 /* Derives migrations of PostgreSQL from those of a registry. Released migrations contain the results, so only add constructs. */
 
@@ -88,7 +88,7 @@ function newTable(name: string, text: string, hasRowId: boolean, reject: Reject)
     if (kind === "PRIMARY KEY" && hasRowId && items.some((other) => other.startsWith(`${names} INTEGER`))) numbered = names;
   }
   return {
-    sql: `CREATE TABLE registry_${name} (${[...columns, TENANT, ...keys].join(", ")});${scopedToTenant(name, numbered)}`,
+    sql: `CREATE TABLE registry_${name} (${[...columns, inByteOrder(TENANT), ...keys].join(", ")});${scopedToTenant(name, numbered)}`,
     numbered,
     foreignKeys: foreignKeys.map((key) => `ALTER TABLE registry_${name} ADD ${key};`),
   };
