@@ -137,7 +137,7 @@ async function main(args: readonly string[]): Promise<number> {
 async function expectedIn(file: string): Promise<ExpectedFailure[]> {
   let known: unknown;
   try {
-    known = parseJsonWithComments(await readText(file));
+    known = parseJsonWithComments(await readText(file), file);
   } catch (error) {
     throw new UsageError(`Cannot read --expected ${file}: ${error instanceof Error ? error.message : String(error)}`);
   }

@@ -228,6 +228,7 @@ const (
 	ErrorCodeInvalidMessage          = "INVALID_MESSAGE"
 	ErrorCodeInvalidRequest          = "INVALID_REQUEST"
 	ErrorCodeMethodNotFound          = "METHOD_NOT_FOUND"
+	ErrorCodeMethodNotAllowed        = "METHOD_NOT_ALLOWED"
 	ErrorCodeRequestCancelled        = "REQUEST_CANCELLED"
 	ErrorCodeMessageTooLarge         = "MESSAGE_TOO_LARGE"
 	ErrorCodeUnauthenticated         = "UNAUTHENTICATED"
@@ -5420,8 +5421,7 @@ type LimitChoice struct {
 	To *string `json:"to,omitzero"`
 }
 
-// AgentSettingsPatch: Request body for changing the settings of a session's agent. Omitted settings stay unchanged. An unknown field that is named like a
-// setting, such as `mode` or `model`, fails with `INVALID_MESSAGE`.
+// AgentSettingsPatch: Request body for changing the settings of a session's agent. Omitted settings stay unchanged.
 type AgentSettingsPatch struct {
 	// ID of the new mode.
 	ModeID *string `json:"modeId,omitzero"`

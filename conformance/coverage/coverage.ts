@@ -62,7 +62,7 @@ export function gapsIn(covered: readonly Covered[], exceptions: readonly Coverag
 
 /** Reads the items that no trace has to exercise, with the reasons. */
 export async function readExceptions(): Promise<CoverageException[]> {
-  return parseJsonWithComments(await readText(EXCEPTIONS_FILE)) as CoverageException[];
+  return parseJsonWithComments(await readText(EXCEPTIONS_FILE), EXCEPTIONS_FILE) as CoverageException[];
 }
 
 /** Formats the coverage as Markdown, aligned for reading as plain text. */

@@ -1,6 +1,6 @@
 // Generated from spec/main.tsp by `npm run generate`. Do not edit.
 /* eslint-disable */
-import { codePoints, isNumeral, jsonBytes, lowerUuid } from "../runtime/validation.ts";
+import { codePoints, isNumeral, jsonBytes, lowerUuid, normalizeTime } from "../runtime/validation.ts";
 export const SessionsCreate_body = validate_whole_NewSession;
 export const SessionsUpdate_body = validate_whole_SessionPatch;
 export const SessionsRunTurn_body = validate_whole_NewTurn;
@@ -121,6 +121,8 @@ const func_223810ecdb56 = lowerUuid;
 
 const func_d00d3541ce50 = jsonBytes;
 
+const func_d0331ab67afa = normalizeTime;
+
 const pattern_028eeb1a57d4 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$", "");
 
 const pattern_044b8fd3c9ea = new RegExp("^[^\\u0000-\\u0020\\u007f]+$", "");
@@ -160,8 +162,6 @@ const pattern_5e3890dd5198 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$", "");
 const pattern_64183f370c71 = new RegExp("^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$", "");
 
 const pattern_668b8b9d00da = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$", "");
-
-const pattern_66ab37f81b78 = new RegExp("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$", "");
 
 const pattern_6ee73f3ba280 = new RegExp("^[^\\x00\\n]*$", "");
 
@@ -7846,8 +7846,8 @@ const _errs16 = errors;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data5 === "string"){
-if(!pattern_66ab37f81b78.test(data5)){
-const err0 = {instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""};
+if(!func_d0331ab67afa(data5, data, "expiresAt")){
+const err0 = {instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"};
 if(vErrors === null){
 vErrors = [err0];
 }
@@ -7858,7 +7858,7 @@ errors++;
 }
 }
 else {
-const err1 = {instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"};
+const err1 = {instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err1];
 }
@@ -12030,13 +12030,13 @@ const _errs14 = errors;
 const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data5 === "string"){
-if(!pattern_66ab37f81b78.test(data5)){
-validate_whole_NewApiKey.errors = [{instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/pattern",keyword:"pattern",params:{pattern: "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"},message:"must match pattern \""+"^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$"+"\""}];
+if(!func_d0331ab67afa(data5, data, "expiresAt")){
+validate_whole_NewApiKey.errors = [{instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"}];
 return false;
 }
 }
 else {
-validate_whole_NewApiKey.errors = [{instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Instant/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate_whole_NewApiKey.errors = [{instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }

@@ -116,7 +116,6 @@ import type {
   InboxEntry,
   InboxItemId,
   InboxPage,
-  Instant,
   Integration,
   IntegrationName,
   IntegrationPage,
@@ -255,6 +254,7 @@ import type {
   ReviewerSelection,
   Rewind,
   RewindPreview,
+  Rfc3339Time,
   RoleDefinition,
   RoleDefinitionPage,
   RoleName,
@@ -362,9 +362,9 @@ export interface AuditListInput {
   /** Originator of the entries, for example `user:{userId}`. */
   actor?: string;
   /** Earliest time. */
-  from?: Instant;
+  from?: Rfc3339Time;
   /** Time before which the entries were written. */
-  to?: Instant;
+  to?: Rfc3339Time;
   /** Words, regardless of case. Each has to occur in the type, in the path or name of the resource, or in the ID or name of the originator. */
   search?: string;
   /** Order of the page. Ignored for streams. */
@@ -385,9 +385,9 @@ export interface AuditExportInput {
   /** Originator of the entries, for example `user:{userId}`. */
   actor?: string;
   /** Earliest time. */
-  from?: Instant;
+  from?: Rfc3339Time;
   /** Time before which the entries were written. */
-  to?: Instant;
+  to?: Rfc3339Time;
   /** Words, regardless of case. Each has to occur in the type, in the path or name of the resource, or in the ID or name of the originator. */
   search?: string;
   /** File format: `jsonl` for JSON Lines, `csv` for spreadsheets. */
@@ -408,9 +408,9 @@ export interface JournalListInput {
   /** Originator of the entries, for example `user:{userId}`. */
   actor?: string;
   /** Earliest time. */
-  from?: Instant;
+  from?: Rfc3339Time;
   /** Time before which the entries were written. */
-  to?: Instant;
+  to?: Rfc3339Time;
   /** Order of the page. Ignored for streams. */
   order: EntryOrder;
   /** Continue a stream after this entry. */
@@ -3213,9 +3213,9 @@ export interface SearchFindInput {
   /** User who wrote the message, created the resource, or caused the entry. */
   userId?: UserId;
   /** Earliest time of a result. */
-  from?: Instant;
+  from?: Rfc3339Time;
   /** Time before which the results lie. */
-  to?: Instant;
+  to?: Rfc3339Time;
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
   limit: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
@@ -3247,9 +3247,9 @@ export interface SearchSuggestInput {
   /** User who wrote the message, created the resource, or caused the entry. */
   userId?: UserId;
   /** Earliest time of a result. */
-  from?: Instant;
+  from?: Rfc3339Time;
   /** Time before which the results lie. */
-  to?: Instant;
+  to?: Rfc3339Time;
   /** Maximum number of suggestions. */
   limit: number;
 }
@@ -3927,9 +3927,9 @@ export interface BillingLedgerInput {
   /** User who ran the turns, or granted the credits. */
   userId?: UserId;
   /** Time of the first entry. */
-  from?: Instant;
+  from?: Rfc3339Time;
   /** Time after the last entry. */
-  to?: Instant;
+  to?: Rfc3339Time;
 }
 
 export type BillingLedgerResult = { status: 200; body: LedgerPage };
@@ -3942,9 +3942,9 @@ export interface BillingExportInput {
   /** User who ran the turns, or granted the credits. */
   userId?: UserId;
   /** Time of the first entry. */
-  from?: Instant;
+  from?: Rfc3339Time;
   /** Time after the last entry. */
-  to?: Instant;
+  to?: Rfc3339Time;
 }
 
 export type BillingExportResult = { status: 200; contentType: "text/csv"; body: ByteStream };

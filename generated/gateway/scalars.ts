@@ -213,6 +213,11 @@ export const SCALARS = {
   ReviewNote: { minLength: 1, maxLength: 10000 },
   /** Name of an account at the server of a repository, or `ORGANIZATION/TEAM`. */
   ReviewerName: { pattern: "^[^\\s/]+(/[^\\s/]+)?$", maxLength: 255 },
+  /**
+   * Time in any form of RFC 3339, for example `2026-01-31T12:00:00Z` or `2026-01-31T13:00:00.123456+01:00`. Digits beyond milliseconds are
+   * dropped.
+   */
+  Rfc3339Time: { pattern: "^\\d{4}-\\d{2}-\\d{2}[Tt ]\\d{2}:\\d{2}:\\d{2}(\\.\\d+)?([Zz]|[+ -]\\d{2}:\\d{2})$" },
   /** Name of a role: a predefined one, such as `member`, or a custom one. */
   RoleName: { pattern: "^[a-z][a-z0-9_-]*$", minLength: 1, maxLength: 64 },
   /**

@@ -48,7 +48,7 @@ test("what is no text is rejected as such", () => {
 
 test("comments and trailing commas are passed over, and texts that look like them are kept", () => {
   const text = '// first\n{\n  "url": "http://a/*b*/,]", /* one */ "list": [1, 2,],\n  "last": true, // end\n}\n';
-  expect(parseJsonWithComments(text)).toEqual({ url: "http://a/*b*/,]", list: [1, 2], last: true });
+  expect(parseJsonWithComments(text, "a.json")).toEqual({ url: "http://a/*b*/,]", list: [1, 2], last: true });
   expect(blankComments(text)).toHaveLength(text.length);
-  expect(() => parseJsonWithComments('{\n  // fine\n  "a" 1\n}')).toThrow(/line 3 column 7/);
+  expect(() => parseJsonWithComments('{\n  // fine\n  "a" 1\n}', "a.json")).toThrow("a.json, line 3, column 7: This is not valid JSON.");
 });

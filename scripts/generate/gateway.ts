@@ -25,6 +25,7 @@ import { emitMcpTools } from "./emit/mcp-tools.ts";
 import { bodySchemas, emitOperationHandlers, emitPaths, parameterSchemas } from "./emit/operations.ts";
 import { emitRoutes } from "./emit/routes.ts";
 import { emitKeyedMessages } from "./emit/sdk.ts";
+import { emitFileShapes, emitRequestShapes } from "./emit/shapes.ts";
 import { banner, copiedFile, underBanner } from "./emit/source-file.ts";
 import { filesBelow, ROOT } from "./files.ts";
 import { validatorCode } from "./validators.ts";
@@ -44,6 +45,8 @@ const ARCHIVE = "Archive";
 
 /** Clients check this type, so its validator has its own small file. */
 const PLAN = "TaskPlan";
+/** Validators of what callers send, which accept every form of a time. */
+const INPUT_VALIDATORS = ["validators", "body-validators", "parameter-validators", "method-validators"];
 /** Name of the server in generated comments. */
 const WORDING = { server: "gateway" };
 
@@ -80,9 +83,12 @@ export async function emitGateway(
   put("paths.ts", emitPaths(protocol));
   put("custom-routes.ts", emitCustomRoutes(protocol));
   put("routes.ts", emitRoutes(protocol));
+  put("request-shapes.ts", emitRequestShapes(protocol));
+  put("file-shapes.ts", emitFileShapes(protocol, ["AgentsFile", "RoomsFile", PLAN]));
   put("mcp-tools.ts", emitMcpTools(protocol));
   const addValidators = async (name: string, schemas: NamedSchemas, coerce = false, discriminate = false) => {
-    put(`${name}.js`, banner(ALL) + (await validatorCode(runStep, name, protocol, schemas, { coerce, discriminate })));
+    const times = INPUT_VALIDATORS.includes(name);
+    put(`${name}.js`, banner(ALL) + (await validatorCode(runStep, name, protocol, schemas, { coerce, discriminate, times })));
     add(`${name}.d.ts`, ALL, emitValidatorTypes(schemas));
   };
   await addValidators(

@@ -58,8 +58,8 @@ test("a file that is not there is a problem that names the file and the remedy",
 });
 
 test.each([
-  ["no JSON", "{a", "is not JSON"],
-  ["an empty text", "", "is not JSON"],
+  ["no JSON", "{a", "This is not valid JSON."],
+  ["an empty text", "", "This is not valid JSON."],
   ["a list", [], "must contain an object of agent types"],
   ["null", null, "must contain an object of agent types"],
   ["an entry that is no object", { a: 5 }, '"a" must be an object with a "runtime", one of demo, acp, ensemble, podium.'],

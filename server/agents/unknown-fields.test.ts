@@ -6,11 +6,10 @@ test.each([
   [{ runtime: "ensemble", api_key: "KEY" }, "api_key", "apiKey"],
   [{ runtime: "ensemble", baseURL: "" }, "baseURL", "url"],
   [{ runtime: "acp", passenv: [] }, "passenv", "passEnv"],
-  [{ runtime: "acp", constructor: 1 }, "constructor", expect.any(String)],
   [{ runtime: "demo", pricing: { reserv: "1" } }, "pricing/reserv", "reserve"],
   [{ runtime: "podium", pricing: { models: { large: { inputToken: "1" } } } }, "pricing/models/large/inputToken", "inputTokens"],
 ])("%j has an unknown field", (entry, field, nearest) => {
-  expect(unknownFieldsOf(entry)).toEqual([{ field, nearest }]);
+  expect(unknownFieldsOf(entry)).toEqual([{ field, problem: `is not a known field. The nearest known one is ${nearest}` }]);
 });
 
 test("the keys of records are free, and an unknown runtime has no fields to compare", () => {

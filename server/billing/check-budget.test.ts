@@ -83,13 +83,6 @@ test("a tenant sets prices only for agents that have none of the operator, and s
   }
 });
 
-test("unknown fields that are stored already may stay", () => {
-  const stored = { tenant: { week: {}, day: { hard: "5", max: "9" } } };
-  expect(rejected(stored, stored)).toBeNull();
-  expect(rejected({ eachMember: stored.tenant }, stored)).toBe("/eachMember");
-  expect(rejected({ tenant: { month: stored.tenant.day } }, stored)).toBe("/tenant/month");
-});
-
 test("a budget names a limited number of members", () => {
   const stored = { members: Object.fromEntries(Array.from({ length: LIMITS.memberLimits }, (_, index) => [`u${index}`, {}])) };
   expect(rejected(stored, stored)).toBeNull();

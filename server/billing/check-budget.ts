@@ -96,20 +96,12 @@ function amountsProblem(amounts: unknown, names: readonly string[]): string | nu
 
 /** Checks the limits of the tenant or of a member. Returns the paths of the amounts that are new or changed. */
 function checkLimits(path: string, limits: SpendingLimits = {}, stored: SpendingLimits = {}): string[] {
-  checkNames(path, limits, stored, PERIODS);
   return PERIODS.flatMap((period) => {
     const limit: SpendingLimit = limits[period] ?? {};
     const before: SpendingLimit = stored[period] ?? {};
-    checkNames(`${path}/${period}`, limit, before, KINDS);
     if (limit.soft !== undefined && limit.hard !== undefined && toMicros(limit.soft) > toMicros(limit.hard)) {
       throw invalidField(`${path}/${period}/soft`, "must not be greater than the hard limit");
     }
     return KINDS.filter((kind) => limit[kind] !== undefined && limit[kind] !== before[kind]).map((kind) => `${path}/${period}/${kind}`);
   });
-}
-
-/** Rejects a new limit under an unknown name, such as `week`, which would be ignored. */
-function checkNames(path: string, given: object, stored: object, names: readonly string[]): void {
-  if (Object.keys(given).every((name) => names.includes(name) || Object.hasOwn(stored, name))) return;
-  throw invalidField(path, `must have no other fields than ${names.join(" and ")}`);
 }

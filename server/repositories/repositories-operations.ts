@@ -12,7 +12,6 @@ import { requirePermission } from "../core/request/authorize.ts";
 import type { Call } from "../core/request/call.ts";
 import { hashVersion } from "../core/request/etag.ts";
 import { GatewayError, invalidField } from "../core/request/gateway-error.ts";
-import { checkFields } from "../core/request/known-fields.ts";
 import { listed, pageByKey, pageNewestFirst } from "../core/request/paging.ts";
 import { checkPreconditions, created, found, rejectFixedFields, retryOnConflict, versioned } from "../core/request/resource.ts";
 import { isoTime } from "../core/util/text.ts";
@@ -206,7 +205,6 @@ export class RepositoriesOperations implements rest.RepositoriesOperations<Call>
 
   /** @throws GatewayError AGENT_NOT_FOUND, INVALID_MESSAGE */
   async #checkAutoReview(tenantId: string, autoReview: AutoReview): Promise<void> {
-    checkFields(autoReview, { agentType: true, maxRounds: true, maxCost: true }, "/autoReview");
     const agents = await this.#options.catalogues.of(tenantId);
     agents.check(autoReview.agentType);
     if (autoReview.maxCost !== undefined) agents.checkPrice(autoReview.agentType, "/autoReview/maxCost");

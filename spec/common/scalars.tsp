@@ -46,6 +46,14 @@ scalar UnixMillis extends safeint;
 @pattern("^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}\\.\\d{3}Z$")
 scalar Instant extends string;
 
+/**
+ * Time in any form of RFC 3339, for example `2026-01-31T12:00:00Z` or `2026-01-31T13:00:00.123456+01:00`. Digits beyond milliseconds are
+ * dropped.
+ */
+@format("date-time")
+@pattern("^\\d{4}-\\d{2}-\\d{2}[Tt ]\\d{2}:\\d{2}:\\d{2}(\\.\\d+)?([Zz]|[+ -]\\d{2}:\\d{2})$")
+scalar Rfc3339Time extends string;
+
 /** Time of a day, for example `22:00`. */
 @pattern("^([01]\\d|2[0-3]):[0-5]\\d$")
 scalar TimeOfDay extends string;

@@ -16,6 +16,9 @@ enum RestRules {
   /** An unknown path is 404 `NOT_FOUND` as a problem. */
   `REST-ERROR-2`,
 
+  /** A method that a path does not support fails with 405 `METHOD_NOT_ALLOWED`, and `Allow` lists the supported ones. */
+  `REST-ERROR-3`,
+
   /** Without a token an endpoint is 401 `UNAUTHENTICATED`, with a bad one 401 `AUTH_FAILED`; both with `WWW-Authenticate`. */
   `REST-AUTH-1`,
 
@@ -30,6 +33,18 @@ enum RestRules {
 
   /** Every parameter and every field of a body is held to its documented type, range, length and pattern. */
   `REST-FIELD-1`,
+
+  /**
+   * An unknown query parameter, or an unknown field at any depth of a body, fails with `INVALID_MESSAGE` and changes nothing. `details` names
+   * it. Probes and signed links ignore unknown parameters, and bodies of other protocols follow the rules of those.
+   */
+  `REST-FIELD-2`,
+
+  /** A resource that was read can be sent back with its read-only fields. */
+  `REST-FIELD-3`,
+
+  /** A request accepts every time of RFC 3339, and fails with `INVALID_MESSAGE` if a time does not exist. Responses have UTC with milliseconds. */
+  `REST-TIME-1`,
 
   /** A body of more than `frameBytes` is 413 `MESSAGE_TOO_LARGE`; one that is no JSON is 400 `INVALID_JSON`. */
   `REST-BODY-1`,

@@ -401,6 +401,7 @@ interface AgUiThreads {
     ErrorCode.QUESTION_NOT_FOUND, ErrorCode.FILE_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE,
     ErrorCode.AGENT_NOT_FOUND, ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
   )
+  @ignoresUnknown("body")
   run(
     /** Agent type of the session. By default that of the project, or else the gateway's default agent. */
     @query agentType?: AgentType,
@@ -432,6 +433,7 @@ interface AgUi {
     ErrorCode.INVALID_STATE, ErrorCode.TURN_IN_PROGRESS, ErrorCode.QUEUE_FULL, ErrorCode.INSUFFICIENT_CREDITS,
     ErrorCode.QUESTION_NOT_FOUND, ErrorCode.FILE_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE
   )
+  @ignoresUnknown("body")
   run(@path sessionId: SessionId, @body body: AgUiRun): EventStream<AgUiEvent> | Problem;
 
   /**
@@ -445,6 +447,7 @@ interface AgUi {
   @permission(Permission.sessionRead)
   @sessionScoped
   @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND)
+  @ignoresUnknown("body")
   connect(@path sessionId: SessionId, @body body: AgUiRunIds): EventStream<AgUiEvent> | Problem;
 }
 

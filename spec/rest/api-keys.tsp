@@ -78,7 +78,7 @@ model NewApiKey {
   allowedAddresses?: AddressRange[];
 
   /** Time at which the key expires. By default it does not expire. */
-  expiresAt?: Instant;
+  expiresAt?: Rfc3339Time;
 }
 
 /** Request body for changing an API key. Omitted fields stay unchanged. */
@@ -95,7 +95,7 @@ model ApiKeyPatch {
   allowedAddresses?: AddressRange[];
 
   /** Time at which the key expires; null if it does not expire. */
-  expiresAt?: Instant | null;
+  expiresAt?: Rfc3339Time | null;
 }
 
 /** Request body for rotating an API key. */

@@ -485,6 +485,7 @@ interface Automations {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT,
     ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE
   )
+  @fixedFields("state")
   update(@path automationId: AutomationId, ...VersionedRequest, @body body: AutomationPatch): Versioned<Automation> | Problem;
 
   /** Deletes an automation with its runs, and stops those that have not ended. For automations of others, requires `automation:manage`. */

@@ -110,10 +110,10 @@ model LedgerFilter {
   @query userId?: UserId;
 
   /** Time of the first entry. */
-  @query from?: Instant;
+  @query from?: Rfc3339Time;
 
   /** Time after the last entry. */
-  @query to?: Instant;
+  @query to?: Rfc3339Time;
 }
 
 /** Request body for granting credits. */

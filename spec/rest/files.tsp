@@ -298,6 +298,7 @@ interface FileLinks {
   @get
   @route("/{token}")
   @raises(ErrorCode.FORBIDDEN, ErrorCode.FILE_NOT_FOUND, ErrorCode.RANGE_NOT_SATISFIABLE, ErrorCode.OBJECTS_UNAVAILABLE)
+  @ignoresUnknown("query")
   content(
     /** Signed part of the link. */
     @secret @path token: string,

@@ -117,6 +117,7 @@ interface McpConnections {
   @expensive
   @permission(Permission.sessionCreate)
   @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  @ignoresUnknown("body")
   complete(@path name: McpServerName, @body body: McpAuthorizationResponse): McpConnection | Problem;
 
   /** Disconnects an MCP server. Deletes the caller's tokens, also for running turns, and asks the authorization server to revoke them. */

@@ -91,6 +91,7 @@ interface Mcp {
   @countsAsRead
   @permission(Permission.sessionRead)
   @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE)
+  @ignoresUnknown("query", "body")
   send(
     /** Version of MCP that the client speaks. */
     @header("MCP-Protocol-Version") protocolVersion?: string,

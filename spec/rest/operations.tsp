@@ -1,5 +1,6 @@
 using TypeSpec.Http;
 using TypeSpec.OpenAPI;
+using Protocol;
 
 @OpenAPI.tagMetadata("Operations", #{ description: "Health checks and metrics for operators. No token required." })
 namespace Diminuendo;
@@ -43,6 +44,7 @@ interface Operations {
   /** Liveness probe. Does not check dependencies. */
   @get
   @route("/health")
+  @ignoresUnknown("query")
   health(): Health;
 
   /**
@@ -51,6 +53,7 @@ interface Operations {
    */
   @get
   @route("/ready")
+  @ignoresUnknown("query")
   ready(): Readiness | {
     @statusCode _: 503;
 
@@ -61,11 +64,13 @@ interface Operations {
   @summary("Returns metrics")
   @get
   @route("/metrics")
+  @ignoresUnknown("query")
   metrics(): Stream<"text/plain">;
 
   /** Returns the OpenAPI document of this API. */
   @get
   @route("/api/v1/openapi.json")
+  @ignoresUnknown("query")
   openapi(): {
     @body body: Record<unknown>;
   };

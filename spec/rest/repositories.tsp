@@ -343,6 +343,7 @@ interface Repositories {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
     ErrorCode.CONFLICT, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.AGENT_NOT_FOUND
   )
+  @fixedFields("kind")
   update(
     @path repositoryId: RepositoryId,
     ...VersionedRequest,

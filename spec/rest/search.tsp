@@ -219,10 +219,10 @@ model SearchFilter {
   @query userId?: UserId;
 
   /** Earliest time of a result. */
-  @query from?: Instant;
+  @query from?: Rfc3339Time;
 
   /** Time before which the results lie. */
-  @query to?: Instant;
+  @query to?: Rfc3339Time;
 }
 
 @route("/api/v1/search")

@@ -4,10 +4,7 @@ using Protocol;
 
 namespace Diminuendo;
 
-/**
- * Request body for changing the settings of a session's agent. Omitted settings stay unchanged. An unknown field that is named like a
- * setting, such as `mode` or `model`, fails with `INVALID_MESSAGE`.
- */
+/** Request body for changing the settings of a session's agent. Omitted settings stay unchanged. */
 model AgentSettingsPatch {
   /** ID of the new mode. */
   @minLength(1)

@@ -302,6 +302,7 @@ interface Sessions {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.INVALID_STATE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND,
     ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT
   )
+  @fixedFields("agentType", "instructions", "branchHint", "source", "repository", "archived", "members", "settings", "mcpServers", "mcpServerNames")
   update(@path sessionId: SessionId, ...VersionedRequest, ...IdempotentRequest, @body body: SessionPatch): Versioned<Session> | Problem;
 
   /** Deletes a session with its log, workspace and configuration. A running turn is stopped. For its creator, `session:delete_own` suffices. */

@@ -167,6 +167,7 @@ interface Tenants {
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT, ErrorCode.VERSION_CONFLICT,
     ErrorCode.PRECONDITION_FAILED
   )
+  @fixedFields("state")
   update(@path tenantId: TenantId, ...VersionedRequest, ...IdempotentRequest, @body body: TenantPatch): Versioned<Tenant> | Problem;
 
   /**

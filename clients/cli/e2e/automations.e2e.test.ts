@@ -57,7 +57,7 @@ test("an automation is defined by a file, and its decisions are made", async () 
   expect(await run("define", file, "--id", id)).toMatchObject({ code: 0, output: `${id}\n` });
   expect(JSON.parse((await run("show", id)).output)).toMatchObject({ id, name: "Renamed" });
   await writeFile(file, "{");
-  expect(await run("define", file)).toMatchObject({ code: 2, errors: expect.stringContaining("is no valid JSON") });
+  expect(await run("define", file)).toMatchObject({ code: 2, errors: expect.stringContaining("is not valid JSON") });
 });
 
 test("the list of runs shows why a result is not at GitHub", async () => {

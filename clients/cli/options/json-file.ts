@@ -1,16 +1,32 @@
-import { readFileSync } from "node:fs";
+import { type Shape, unknownFields } from "../../../generated/runtime/shape.ts";
+import { readTextSync, TextFileError } from "../../../packages/text-files/decode-text.ts";
 import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseJsonWithComments } from "../../../packages/text-files/json-with-comments.ts";
+import { unknownNameProblem } from "../../../packages/text-files/unknown-name.ts";
 import { UsageError } from "../errors.ts";
 
-/** Reads a JSON file as editors save it. @throws UsageError */
-export function readJson(path: string): unknown {
+/**
+ * Reads a JSON file as editors save it.
+ *
+ * @param shape fields that it may have, unless the gateway checks them
+ * @throws UsageError
+ */
+export function readJson(path: string, shape: Shape = {}): unknown {
+  const value = parseFile(path);
+  // It tells editors how to check the file.
+  Reflect.deleteProperty(Object(value), "$schema");
+  const problems = [...unknownFields(value, shape)].map(
+    ({ parents, name, known }) => `${path}: ${[...parents, name].join("/")} ${unknownNameProblem(name, known)}.`,
+  );
+  if (problems.length > 0) throw new UsageError(problems.join("\n"));
+  return value;
+}
+
+function parseFile(path: string): unknown {
   try {
-    return parseExact(new TextDecoder("utf-8", { fatal: true }).decode(readFileSync(path)));
+    return parseJsonWithComments(readTextSync(path), path, parseExact);
   } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    if (!(error instanceof SyntaxError)) throw new UsageError(`${path} cannot be read (${code}).`);
-    // The rest of the message may quote secrets of the file.
-    const place = /\((line \d+ column \d+)\)$/.exec(message)?.[1];
-    throw new UsageError(`${path} is no valid JSON.${place === undefined ? "" : ` See ${place}.`}`);
+    if (error instanceof TextFileError) throw new UsageError(error.message);
+    throw new UsageError(`${path} cannot be read (${(error as NodeJS.ErrnoException).code}).`);
   }
 }

@@ -109,6 +109,18 @@ export const REST_MUTANTS: readonly Mutant[] = [
   onRequest({ name: "fixed-field-ignored", rule: "REST-PATCH-1", about: "Ignores `archived` in a patch." }, (request) =>
     request.method === "PATCH" ? replacedInBody(request, ',"archived":true', "") : request,
   ),
+  onRequest({ name: "unknown-field-ignored", rule: "REST-FIELD-2", about: "Ignores a misspelt field." }, (request) =>
+    replacedInBody(request, ',"agent_type":"echo"', ""),
+  ),
+  onRequest({ name: "read-resource-rejected", rule: "REST-FIELD-3", about: "Treats `createdBy` as an unknown field." }, (request) =>
+    replacedInBody(request, '"createdBy":', '"creator":'),
+  ),
+  onRequest({ name: "time-offset-ignored", rule: "REST-TIME-1", about: "Reads every time as UTC." }, (request) =>
+    replacedInBody(request, '+01:00"', 'Z"'),
+  ),
+  onAnswer({ name: "no-allow", rule: "REST-ERROR-3", about: "A 405 response lacks `Allow`." }, (_request, answer) =>
+    withoutHeader(answer, "allow"),
+  ),
 ];
 
 /** Servers that violate the requirements for AG-UI and for the MCP endpoint. */

@@ -24,8 +24,8 @@ export async function readSettingsFile(variable: string, path: string): Promise<
  */
 export function parseSettingsFile(variable: string, text: string, path: string): unknown {
   try {
-    return parseJsonWithComments(text);
+    return parseJsonWithComments(text, path);
   } catch (error) {
-    throw new ConfigError([`${variable}: ${path} is not JSON: ${(error as Error).message}`]);
+    throw new ConfigError([`${variable}: ${(error as Error).message}`]);
   }
 }

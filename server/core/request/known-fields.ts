@@ -2,7 +2,10 @@ import type { McpServerConfig, SettingValues } from "../../../generated/gateway/
 import { truncate } from "../security/error-message.ts";
 import { invalidField } from "./gateway-error.ts";
 
-/* Requests may have unknown fields, so that the protocol can grow. Settings may not: a misspelt one would silently have no effect. */
+/*
+ * Messages and archives may have unknown fields, and a REST request those of a resource that was read. Settings may not: a misspelt one
+ * would silently have no effect.
+ */
 
 /** Maximum length of a field's name in an error, in code points. */
 const MAX_NAME_LENGTH = 60;

@@ -1,12 +1,10 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { RetentionPolicy, RetentionPreview } from "../../../generated/gateway/types.ts";
 import type { Call } from "../../core/request/call.ts";
-import { checkFields } from "../../core/request/known-fields.ts";
 import { isReader } from "../../core/request/session-access.ts";
 import { isoTime } from "../../core/util/text.ts";
 import type { StoredAutomation } from "../automations/automation.ts";
 import { findAutomation } from "../automations/automation-access.ts";
-import { SESSION_RETENTION } from "../settings/values/known-settings.ts";
 import { expiryOf, isOfAutomation } from "./expiry.ts";
 import { readGroups, readTenantPolicy } from "./retention-store.ts";
 import type { RetentionOptions } from "./retention-sweep.ts";
@@ -34,7 +32,6 @@ export class RetentionOperations implements rest.RetentionOperations<Call> {
   async #preview(given: RetentionPolicy | undefined, automation: StoredAutomation | null, { membership, http }: Call) {
     const { storage, configStore, calls, now } = this.#options;
     const { tenantId, userId } = membership;
-    checkFields(given ?? {}, SESSION_RETENTION, "/policy");
     const tenantPolicy = await readTenantPolicy(configStore, tenantId);
     const policy = given ?? (automation === null ? tenantPolicy : (automation.definition.retention ?? {}));
     const body: RetentionPreview = { policy, tenantPolicy, archiveCount: 0, deleteCount: 0, keptCount: 0, sessions: [] };

@@ -12,7 +12,7 @@ test("a file may have comments, and the encoding of Windows editors", async () =
 });
 
 test.each([
-  ["{", "rooms.json is not JSON"],
+  ["{", "rooms.json, line 1, column 2: This is not valid JSON."],
   ["[]", "rooms.json must contain an object of rooms"],
   ['{"Chat": {"name": "A"}}', '"Chat" is not a valid room ID'],
   ['{"inbox:ada": {"name": "A"}}', '"inbox:ada" is not a valid room ID'],

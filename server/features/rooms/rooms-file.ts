@@ -1,5 +1,8 @@
+import { RoomsFile as ROOMS_SHAPE } from "../../../generated/gateway/file-shapes.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { PredefinedRoom, RoomsFile } from "../../../generated/gateway/types.ts";
+import { unknownFields } from "../../../generated/runtime/shape.ts";
+import { unknownNameProblem } from "../../../packages/text-files/unknown-name.ts";
 import { ConfigError } from "../../core/config/environment.ts";
 import { parseSettingsFile, readSettingsFile } from "../../core/config/settings-file.ts";
 import { isRecord } from "../../core/util/objects.ts";
@@ -45,15 +48,7 @@ function roomProblems(id: string, room: unknown): string[] {
   if (violations.length === 0) violations.push(...settingsProblems(settingsOf(room as unknown as PredefinedRoom), problemOf));
   if (violations.length > 0) return violations.map(({ path, message }) => `${name}: ${path.slice(1)} ${message}.`);
   // A misspelled field, such as that of the visibility, must not be ignored.
-  const { tenants: _, ...settings } = room as unknown as PredefinedRoom;
-  return [...unknownFields(settings, settingsOf(settings), "")].map((path) => `${name}: ${path} is not a known field.`);
-}
-
-/** Yields the paths of the fields that are missing in a copy with only the known ones. */
-function* unknownFields(given: unknown, known: unknown, path: string): Generator<string> {
-  if (typeof given !== "object" || given === null || given === known) return;
-  for (const [field, value] of Object.entries(given)) {
-    if (Object.hasOwn(known as object, field)) yield* unknownFields(value, (known as Record<string, unknown>)[field], `${path}${field}/`);
-    else if (!Array.isArray(given)) yield `${path}${field}`;
-  }
+  return [...unknownFields(room, ROOMS_SHAPE.values ?? {})].map(
+    (field) => `${name}: ${[...field.parents, field.name].join("/")} ${unknownNameProblem(field.name, field.known)}.`,
+  );
 }

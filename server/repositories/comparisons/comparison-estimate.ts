@@ -1,7 +1,6 @@
 import type { ComparisonEstimate, ComparisonEstimateRequest, NewAttempt, SourceReference } from "../../../generated/gateway/types.ts";
 import { fromMicros } from "../../billing/credits.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { checkSettingFields } from "../../core/request/known-fields.ts";
 import type { Person } from "../../core/request/membership.ts";
 import { found } from "../../core/request/resource.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
@@ -28,10 +27,7 @@ export class ComparisonEstimator {
     const { attempts } = request;
     const repositoryId = await this.#repositoryOf(person, request);
     const agents = await this.#options.sessions.catalogues.of(person.tenantId);
-    for (const { agentType, settings } of attempts) {
-      checkSettingFields(settings);
-      agents.check(agentType);
-    }
+    for (const { agentType } of attempts) agents.check(agentType);
     const { command } = await readTestSettings(this.#options.repositories, person.tenantId, repositoryId);
     const reservation = (some: readonly NewAttempt[]) =>
       reservedBy(some, agents) > 0 && { reservedCredits: fromMicros(reservedBy(some, agents)) };

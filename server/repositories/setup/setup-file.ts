@@ -4,8 +4,8 @@ import { RepositoryFile as validateFile } from "../../../generated/gateway/confi
 import type { ErrorDetail, RepositoryFile, RepositoryPatch, RepositorySetup, SetupChoice } from "../../../generated/gateway/types.ts";
 import { explain } from "../../../generated/runtime/validation.ts";
 import { decodeText, TextFileError } from "../../../packages/text-files/decode-text.ts";
-import { fieldOffsets, lineAndColumn, syntaxErrorOffset } from "../../../packages/text-files/json-positions.ts";
-import { blankComments } from "../../../packages/text-files/json-with-comments.ts";
+import { fieldOffsets, lineAndColumn } from "../../../packages/text-files/json-positions.ts";
+import { blankComments, parseJsonWithComments } from "../../../packages/text-files/json-with-comments.ts";
 import { isRecord } from "../../core/util/objects.ts";
 import { isBranchPattern } from "../../sessions/git/session-branch.ts";
 import { type FileContents, MAX_FILE_BYTES } from "../folders/read-files.ts";
@@ -109,14 +109,9 @@ async function parseToolFiles(path: string, read: (name: string) => string): Pro
 
 /** @throws TextFileError */
 function parseObject(text: string, path: string): Record<string, unknown> {
-  const json = blankComments(text);
-  let value: unknown;
-  try {
-    value = JSON.parse(json);
-  } catch {
-    throw new TextFileError(`${path}, ${lineAndColumn(json, syntaxErrorOffset(json))}: This is not valid JSON.`);
-  }
+  const value = parseJsonWithComments(text, path);
   if (isRecord(value)) return value;
+  const json = blankComments(text);
   throw new TextFileError(`${path}, ${lineAndColumn(json, json.search(/\S/))}: The file must contain an object.`);
 }
 

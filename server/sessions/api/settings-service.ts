@@ -1,7 +1,6 @@
 import type { SetModeReceived, SetOptionReceived, SettingsHandlers } from "../../../generated/gateway/handlers.ts";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { SettingValues } from "../../../generated/gateway/types.ts";
-import { checkSettingFields } from "../../core/request/known-fields.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { NO_CHOICES, wantedSettings } from "../agent/settings/chosen-settings.ts";
 import { readChoices } from "../agent/settings/read-choices.ts";
@@ -9,9 +8,6 @@ import { type Approvers, isMode } from "../approvers.ts";
 import type { SessionRuntime } from "../runtime/session-runtime.ts";
 import type { SessionCall } from "../session-call.ts";
 import { checkMode } from "../state/setting-checks.ts";
-
-/** Fields of a change that are meant as settings. Other unknown ones are ignored, because existing clients may send them. */
-const SETTING_NAME = /^(?:mode(?!s$)|option|setting)/i;
 
 /** Changes the modes and options of agents. */
 export class SettingsService implements SettingsHandlers<SessionCall> {
@@ -45,7 +41,6 @@ export class SessionSettingsOperations implements rest.SessionSettingsOperations
 
   async update({ body }: rest.SessionSettingsUpdateInput, call: SessionCall) {
     const { reset, ...values } = body;
-    checkSettingFields(Object.fromEntries(Object.entries(values).filter(([name]) => SETTING_NAME.test(name))), "");
     await call.session.scope.admit(call);
     if (reset) {
       await this.#admitReset(call, values);

@@ -176,7 +176,8 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
     parseJsonInSlices(body as Buffer).then((value) => (value instanceof GatewayError ? done(value) : done(null, value)), done);
   });
   app.setErrorHandler((error, request, reply) => reject(error as FastifyError, request, reply));
-  app.setNotFoundHandler((request, reply) => reject(unknownPathError(), request, reply));
+  // A handler for unknown routes would run only after Fastify has checked the body.
+  app.addHook("onRequest", (request, reply, done) => done(request.is404 ? unroutedError(app, request, reply) : undefined));
   for (const row of ROUTES.filter(({ authenticated }) => !authenticated)) addRoute(app, row, states, options);
   const routeUpgrade = addWebSocketRoutes(app, options.webSockets, options.logger);
   addConsole(app, options);
@@ -217,6 +218,15 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
     addAcp(api, { binding: options.acp, reject, metrics: options.metrics });
   });
   return app;
+}
+
+/** Returns the error for a request without a route. Sets `Allow` if its path has routes for other methods. */
+function unroutedError(app: FastifyInstance, { method: given, url }: FastifyRequest, reply: FastifyReply): GatewayError {
+  const methods = app.supportedMethods.filter((method) => app.findRoute({ method, url, constraints: { upgrade: "none" } }) !== null);
+  if (methods.length === 0) return unknownPathError();
+  const allowed = methods.sort().join(", ");
+  reply.header("allow", allowed);
+  return new GatewayError("METHOD_NOT_ALLOWED", `This path does not support the method ${given}. Use one of: ${allowed}.`);
 }
 
 function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, options: HttpServerOptions): void {

@@ -1,28 +1,18 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { PATHS } from "../../../generated/gateway/paths.ts";
 import type { Config } from "../../core/config/environment.ts";
-import { GatewayError } from "../../core/request/gateway-error.ts";
 import { AUTH_PATH } from "../../identity/provider/protocol.ts";
 import type { OriginPolicy } from "../http/origin-policy.ts";
-import { toProblem } from "../http/problem.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
-import { sendProblemDetails, unknownPathError } from "../http/send-problem.ts";
+import { unknownPathError } from "../http/send-problem.ts";
 import type { McpIssuers } from "./mcp-discovery.ts";
 
 const PATH = PATHS["Mcp.send"];
 
-/** Adds what MCP demands of its endpoint, unlike REST: 403 for pages of other origins, and 405 where a server has no streams or sessions. */
+/** Adds what MCP demands of its endpoint, unlike REST: 403 for pages of other origins. */
 export function addMcpRules(app: FastifyInstance, origins: Pick<OriginPolicy, "originError">): void {
   app.addHook("onRequest", (request, _reply, done) => {
     done(request.routeOptions.url === PATH ? (origins.originError(request.raw) ?? undefined) : undefined);
-  });
-  app.route({
-    method: ["GET", "DELETE"],
-    url: PATH,
-    handler: (request, reply) => {
-      const error = new GatewayError("INVALID_MESSAGE", "Use POST: this MCP server has no streams and no sessions.");
-      sendProblemDetails(toProblem(error, request.id, 405), request, reply.header("allow", "POST"));
-    },
   });
 }
 

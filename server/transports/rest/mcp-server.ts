@@ -13,6 +13,7 @@ import { McpRange as validateMcpRange } from "../../../generated/gateway/config-
 import { MCP_TOOLS, type McpTool } from "../../../generated/gateway/mcp-tools.ts";
 import { ROUTES, type RouteRow } from "../../../generated/gateway/routes.ts";
 import type { McpRange } from "../../../generated/gateway/types.ts";
+import type { Shape } from "../../../generated/runtime/shape.ts";
 import { explain } from "../../../generated/runtime/validation.ts";
 import { parseExact, validateExact } from "../../../packages/text-files/exact-json.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
@@ -22,6 +23,7 @@ import type { SessionCall } from "../../sessions/session-call.ts";
 import { toProblem } from "../http/problem.ts";
 import { type Fields, fitResult, type Repetition, readRange, smallerLimit } from "./mcp-results.ts";
 import type { HttpRequest, OperationPipeline } from "./operation-pipeline.ts";
+import { rejectUnknown } from "./reject-unknown.ts";
 import type { RequestLimits } from "./request-limits.ts";
 
 /** The part of a path in the details of an error that says where a REST request has the value. */
@@ -132,6 +134,7 @@ async function callTool(
 /** Returns the range that a call asks for, or else its shortened response. @param send sends the request with further arguments */
 async function fittingResponse(tool: RoutedTool, given: Fields, send: (added: Fields) => Promise<ToolResponse>): Promise<ToolResponse> {
   const { properties } = tool.definition.inputSchema;
+  rejectUnknown(given, argumentsShape(tool.definition.inputSchema));
   const range = "range" in properties ? checkedRange(given["range"]) : null;
   // Only its key reads the rest of a long answer without running the turn again.
   const lacksKey = "idempotencyKey" in properties && given["idempotencyKey"] == null;
@@ -153,6 +156,12 @@ async function fittingResponse(tool: RoutedTool, given: Fields, send: (added: Fi
   }
 }
 
+/** Returns the shape of a tool's arguments. The pipeline checks what is within those of the endpoint. */
+function argumentsShape({ properties = {} }: { properties?: Readonly<Record<string, object>> }): Shape {
+  const fields = Object.entries(properties).map(([name, schema]) => [name, name === "range" ? argumentsShape(schema) : {}]);
+  return { fields: Object.fromEntries(fields) };
+}
+
 function repetitionOf({ row, definition }: RoutedTool, body: Fields, added: Fields): Repetition | null {
   if (row.operation === "Sessions.create") return { tool: "get_session", added: { sessionId: body["id"] } };
   return "range" in definition.inputSchema.properties ? { added } : null;
@@ -166,19 +175,14 @@ function checkedRange(given: unknown): McpRange | null {
     const [first] = explain(validateMcpRange.errors);
     throw invalidField(`/range${first?.path ?? ""}`, first?.message ?? "must be a range");
   }
-  const { field, offset, length, hash, ...others } = range as McpRange;
-  if (Object.keys(others).length > 0) throw invalidField("/range", "must have only the fields field, offset, length, hash");
   return range as McpRange;
 }
 
-/** Distributes the arguments of a tool over path, query and body. @throws GatewayError INVALID_MESSAGE */
-function toolRequest({ row, definition }: RoutedTool, given: Fields, { http, actor }: SessionCall): HttpRequest {
+/** Distributes the arguments of a tool over path, query and body. */
+function toolRequest({ row }: RoutedTool, given: Fields, { http, actor }: SessionCall): HttpRequest {
   const headers = { accept: "application/json", prefer: `wait=${WAIT_SECONDS}` };
   const places = { path: {}, query: {}, header: headers, body: {} };
-  const { properties } = definition.inputSchema;
   for (const [name, value] of Object.entries(given)) {
-    // A model that misspells an option has to learn that it had no effect.
-    if (!Object.hasOwn(properties, name)) throw invalidField("", `must have only the arguments ${Object.keys(properties).join(", ")}`);
     if (name === "range") continue;
     const parameter = row.parameters.find((one) => one.name === name);
     // Models send null for a parameter that they do not need.

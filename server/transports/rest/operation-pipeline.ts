@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from "node:http";
 import type { Operations } from "../../../generated/gateway/operations.ts";
+import { REQUEST_SHAPES } from "../../../generated/gateway/request-shapes.ts";
 import type { RouteRow } from "../../../generated/gateway/routes.ts";
 import type { ByteStream, OperationResult, ReceivedFile } from "../../../generated/runtime/operation-types.ts";
 import { explain, type Validator } from "../../../generated/runtime/validation.ts";
@@ -33,6 +34,7 @@ import type { Answer, HttpReply } from "./http-reply.ts";
 import { conditionalRead } from "./http-reply.ts";
 import type { Idempotency, IdempotentRequest } from "./idempotency.ts";
 import { replaceAddresses } from "./named-members.ts";
+import { rejectUnknown } from "./reject-unknown.ts";
 import type { SlowRequests, SlowWork } from "./slow-requests.ts";
 
 /** An HTTP request. */
@@ -287,6 +289,8 @@ function withRequestLocations({ parameters }: RouteRow, error: unknown): unknown
 
 /** Validates parameters and body, and combines them to the input of the handler. */
 function decodeInput(row: RouteRow, { params, query, headers, body }: HttpRequest): Record<string, unknown> {
+  // Comes first, because a required field may be missing only since it is misspelt.
+  rejectUnknown({ query, body }, REQUEST_SHAPES[row.operation] ?? {});
   // Validators modify their input: they add defaults and convert text to numbers.
   const places = {
     path: { ...(params as object) } as Record<string, unknown>,

@@ -84,10 +84,10 @@ model JournalFilter {
   actor?: string;
 
   /** Earliest time. */
-  @query from?: Instant;
+  @query from?: Rfc3339Time;
 
   /** Time before which the entries were written. */
-  @query to?: Instant;
+  @query to?: Rfc3339Time;
 }
 
 /** Order of entries. */

@@ -61,6 +61,12 @@ extern dec namesMembers(target: Operation, ...fields: valueof string[]);
 /** Marks an operation that has the rate limit of reads, although its method is not GET. */
 extern dec countsAsRead(target: Operation);
 
+/** Marks the parts of a request in which the server ignores unknown names, because another service defines or extends them. */
+extern dec ignoresUnknown(target: Operation, ...parts: valueof ("query" | "body")[]);
+
+/** Names the fields that an operation cannot change, and that its handler accepts only with their current value. */
+extern dec fixedFields(target: Operation, ...names: valueof string[]);
+
 /**
  * Marks operations that the server routes, authenticates and validates by itself, such as callbacks and forms. The model has them in
  * `customOperations`, without the errors of the namespace.

@@ -153,6 +153,33 @@ export function lowerUuid(text: string, parent: object | undefined, key: Propert
   if (lower !== text && parent !== undefined && UUID.test(lower)) Reflect.set(parent, key, lower);
 }
 
+/** A time of RFC 3339. A plus sign that was not escaped in a URL arrives as a space. */
+const TIME = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d):([0-5]\d|60)(?:\.(\d+))?(?:Z|([+ -])([01]\d|2[0-3]):([0-5]\d))$/i;
+/** Range of the times whose year has four digits, in Unix ms. */
+const [FIRST_TIME, LAST_TIME] = [-62_167_219_200_000, 253_402_300_799_999];
+
+/**
+ * Returns a time of RFC 3339 in UTC with milliseconds; undefined if the text is none, or the time does not exist. A leap second becomes the
+ * millisecond before it.
+ */
+export function utcTime(text: string): string | undefined {
+  const [, day, minute, second, fraction = "", sign, hours = 0, minutes = 0] = TIME.exec(text) ?? [];
+  const isLeap = second === "60";
+  const local = `${day}T${minute}:${isLeap ? "59.999" : `${second}.${fraction.slice(0, 3).padEnd(3, "0")}`}Z`;
+  // `Date` turns February 30 into a day of March.
+  if (new Date(local).toJSON() !== local) return undefined;
+  const offsetMs = (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
+  const utc = new Date(Math.min(Math.max(Date.parse(local) - offsetMs, FIRST_TIME), LAST_TIME)).toISOString();
+  return isLeap && !utc.endsWith("T23:59:59.999Z") ? undefined : utc;
+}
+
+/** Replaces a time in an object or array by its `utcTime`. Returns false if it has none. */
+export function normalizeTime(text: string, parent: object | undefined, key: PropertyKey): boolean {
+  const time = utcTime(text);
+  if (time !== undefined && parent !== undefined) Reflect.set(parent, key, time);
+  return time !== undefined;
+}
+
 /** Converts validation errors to the form sent to clients: a JSON Pointer and a message. */
 export function explain(errors: readonly ValidationError[] | null | undefined): { path: string; message: string }[] {
   // Errors of the keyword "if" only say that there are others.

@@ -86,6 +86,8 @@ export const memberFields = stateOf<string[]>(stateKeys.namesMembers);
 export const operatorsOnly = stateOf<true>(stateKeys.forOperators);
 export const expensives = stateOf<true>(stateKeys.expensive);
 export const countedAsReads = stateOf<true>(stateKeys.countsAsRead);
+export const tolerantParts = stateOf<("query" | "body")[]>(stateKeys.ignoresUnknown);
+export const fixedFields = stateOf<string[]>(stateKeys.fixedFields);
 export const customRoutes = stateOf<true>(stateKeys.customRoutes);
 export const tools = stateOf<{ name: string; description?: string }>(stateKeys.tool);
 export const workStates = stateOf<WorkStates>(stateKeys.longRunning);
@@ -166,6 +168,9 @@ export const $decorators = {
     forOperators: (context: Context, target: Operation) => operatorsOnly.set(context.program, target, true),
     expensive: (context: Context, target: Operation) => expensives.set(context.program, target, true),
     countsAsRead: (context: Context, target: Operation) => countedAsReads.set(context.program, target, true),
+    ignoresUnknown: (context: Context, target: Operation, ...parts: ("query" | "body")[]) =>
+      tolerantParts.set(context.program, target, parts),
+    fixedFields: (context: Context, target: Operation, ...names: string[]) => fixedFields.set(context.program, target, names),
     customRoutes: (context: Context, target: Interface) => customRoutes.set(context.program, target, true),
     tool: (context: Context, target: Operation, name: string, description?: string) =>
       tools.set(context.program, target, { name, ...(description === undefined ? {} : { description }) }),

@@ -234,6 +234,8 @@ export const $lib = createTypeSpecLibrary({
     forOperators: { description: "operations that only operators can call" },
     expensive: { description: "operations with a rate limit of their own" },
     countsAsRead: { description: "operations with the rate limit of reads" },
+    ignoresUnknown: { description: "parts of requests in which unknown names are ignored" },
+    fixedFields: { description: "fields that operations accept only with their current value" },
     customRoutes: { description: "interfaces whose operations the server routes by itself" },
     longRunning: { description: "operations that read long-running work" },
     tool: { description: "operations that are tools of MCP" },

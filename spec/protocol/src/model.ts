@@ -212,6 +212,10 @@ export interface OperationModel {
   expensive?: true;
   /** True if it has the rate limit of reads, although its method is not GET. */
   countsAsRead?: true;
+  /** Parts of the request in which the server ignores unknown names. */
+  ignoresUnknown?: ("query" | "body")[];
+  /** Fields that it cannot change, and accepts only with their current value. */
+  fixedFields?: string[];
   /** Present if agents can call it as a tool of the Model Context Protocol. */
   tool?: { name: string; description?: string };
   /** Present if it reads long-running work. */

@@ -48,6 +48,8 @@ function operationModel(program: Program, namespace: Namespace | null, schemas: 
   const memberFields = decorated.memberFields.get(program, operation);
   const tool = decorated.tools.get(program, operation);
   const longRunning = decorated.workStates.get(program, operation);
+  const ignoresUnknown = decorated.tolerantParts.get(program, operation);
+  const fixedFields = decorated.fixedFields.get(program, operation);
   return {
     resource: operation.interface?.name ?? "",
     name: operation.name,
@@ -63,6 +65,8 @@ function operationModel(program: Program, namespace: Namespace | null, schemas: 
     ...(decorated.operatorsOnly.get(program, operation) ? { forOperators: true } : {}),
     ...(decorated.expensives.get(program, operation) ? { expensive: true } : {}),
     ...(decorated.countedAsReads.get(program, operation) ? { countsAsRead: true } : {}),
+    ...(ignoresUnknown && { ignoresUnknown }),
+    ...(fixedFields && { fixedFields }),
     ...(tool === undefined ? {} : { tool }),
     ...(longRunning && { longRunning }),
     access: decorated.accessLevels.get(program, operation) ?? null,

@@ -45,6 +45,8 @@ test("the readme's example uses every decorator of messages and tables", () => {
         "forVisitors",
         "expensive",
         "countsAsRead",
+        "ignoresUnknown",
+        "fixedFields",
         "customRoutes",
         "tool",
         "longRunning",

@@ -2,6 +2,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import type { Landing, RestClient } from "#sdk";
+import { TaskPlan as PLAN_SHAPE } from "../../../../generated/gateway/file-shapes.ts";
 import { shellWord } from "../../../../packages/text-files/shell-words.ts";
 import { wrap, wrapLines } from "../../../../packages/text-files/wrap-text.ts";
 import { counted } from "../../../shared/counted.ts";
@@ -43,7 +44,7 @@ export async function splitJob(
     await planTerms(rest, sessionId, ANY_PLAN, choices);
     printMessage("The agent is splitting the job into tasks…");
   }
-  const plan = options.plan === undefined ? await proposeTasks(rest, sessionId, note) : checkPlan(readJson(options.plan));
+  const plan = options.plan === undefined ? await proposeTasks(rest, sessionId, note) : checkPlan(readJson(options.plan, PLAN_SHAPE));
   const json = JSON.stringify(plan, null, 2);
   if (options.print) return { json: plan, text: json };
 

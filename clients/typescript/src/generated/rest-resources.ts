@@ -1,6 +1,6 @@
 // Generated from spec/rest/*.tsp by `npm run generate`. Do not edit.
 
-import type { Answer, RequestOptions, RestCaller, RestFiles, RestPages, WaitOptions } from "../rest/rest-caller.ts";
+import type { Answer, RequestOptions, RestCaller, RestFiles, RestPages } from "../rest/rest-caller.ts";
 
 import type {
   AcceptedInvitation,
@@ -127,7 +127,6 @@ import type {
   InboxEntry,
   InboxItemId,
   InboxPage,
-  Instant,
   Integration,
   IntegrationName,
   IntegrationPage,
@@ -273,6 +272,7 @@ import type {
   ReviewerSelection,
   Rewind,
   RewindPreview,
+  Rfc3339Time,
   RoleDefinition,
   RoleDefinitionPage,
   RoleName,
@@ -390,9 +390,9 @@ export interface AuditListParams {
   /** Originator of the entries, for example `user:{userId}`. */
   readonly actor?: string;
   /** Earliest time. */
-  readonly from?: Instant | Date;
+  readonly from?: Rfc3339Time;
   /** Time before which the entries were written. */
-  readonly to?: Instant | Date;
+  readonly to?: Rfc3339Time;
   /** Words, regardless of case. Each has to occur in the type, in the path or name of the resource, or in the ID or name of the originator. */
   readonly search?: string;
   /** Order of the page. Ignored for streams. */
@@ -411,9 +411,9 @@ export interface AuditExportParams {
   /** Originator of the entries, for example `user:{userId}`. */
   readonly actor?: string;
   /** Earliest time. */
-  readonly from?: Instant | Date;
+  readonly from?: Rfc3339Time;
   /** Time before which the entries were written. */
-  readonly to?: Instant | Date;
+  readonly to?: Rfc3339Time;
   /** Words, regardless of case. Each has to occur in the type, in the path or name of the resource, or in the ID or name of the originator. */
   readonly search?: string;
   /** File format: `jsonl` for JSON Lines, `csv` for spreadsheets. */
@@ -432,9 +432,9 @@ export interface JournalListParams {
   /** Originator of the entries, for example `user:{userId}`. */
   readonly actor?: string;
   /** Earliest time. */
-  readonly from?: Instant | Date;
+  readonly from?: Rfc3339Time;
   /** Time before which the entries were written. */
-  readonly to?: Instant | Date;
+  readonly to?: Rfc3339Time;
   /** Order of the page. Ignored for streams. */
   readonly order?: EntryOrder;
   /** Continue a stream after this entry. */
@@ -460,7 +460,7 @@ export interface SessionsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewSession;
@@ -476,12 +476,6 @@ export interface SessionsUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: SessionPatch;
 }
 
@@ -491,12 +485,6 @@ export interface SessionsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface SessionsArchiveParams {
@@ -504,7 +492,7 @@ export interface SessionsArchiveParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -514,7 +502,7 @@ export interface SessionsUnarchiveParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -532,7 +520,7 @@ export interface SessionsRunTurnParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewTurn;
@@ -543,7 +531,7 @@ export interface SessionsStopParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -553,7 +541,7 @@ export interface SessionsSteerParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: Guidance;
@@ -564,7 +552,7 @@ export interface SessionsAnswerParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewAnswer;
@@ -575,7 +563,7 @@ export interface SessionsRewindParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: Rewind;
@@ -586,7 +574,7 @@ export interface SessionsRestoreFileParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: FileVersion;
@@ -620,7 +608,7 @@ export interface SessionsForkParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: Fork;
@@ -630,20 +618,13 @@ export interface PreparedSessionPrepareParams {
   readonly body: NewSession;
 }
 
-export interface PreparedSessionDiscardParams {
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
-}
+export type PreparedSessionDiscardParams = Record<never, never>;
 
 export interface TurnsRunParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   /**
@@ -699,24 +680,12 @@ export interface SessionInvitationsInviteParams {
   readonly sessionId: SessionId;
   /** ID or email address of the member. */
   readonly userId: UserId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface SessionInvitationsUninviteParams {
   readonly sessionId: SessionId;
   /** ID or email address of the member. */
   readonly userId: UserId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface PrivateSessionsListParams {
@@ -729,12 +698,6 @@ export interface PrivateSessionsListParams {
 export interface PrivateSessionsOpenParams {
   /** ID of the session. */
   readonly privateSessionId: SessionId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface SessionQueueListParams {
@@ -744,55 +707,25 @@ export interface SessionQueueListParams {
 export interface SessionQueueUpdateParams {
   readonly sessionId: SessionId;
   readonly turnId: TurnId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: QueuedTurnPatch;
 }
 
 export interface SessionQueueWithdrawParams {
   readonly sessionId: SessionId;
   readonly turnId: TurnId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface SessionPausesResumeParams {
   readonly sessionId: SessionId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: PauseEnd;
 }
 
 export interface SessionPausesStopParams {
   readonly sessionId: SessionId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface LimitChoicesWriteParams {
   readonly agentType: AgentType;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: LimitChoice;
 }
 
@@ -802,12 +735,6 @@ export interface SessionSettingsReadParams {
 
 export interface SessionSettingsUpdateParams {
   readonly sessionId: SessionId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: AgentSettingsPatch;
 }
 
@@ -821,12 +748,6 @@ export interface SessionValuesUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: SessionValueSet;
 }
 
@@ -909,7 +830,7 @@ export interface SessionConversationsStartParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewConversation;
@@ -920,7 +841,7 @@ export interface SessionConversationsSummarizeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -939,7 +860,7 @@ export interface SessionProcessesCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewSessionProcess;
@@ -948,12 +869,6 @@ export interface SessionProcessesCreateParams {
 export interface SessionProcessesDeleteParams {
   readonly sessionId: SessionId;
   readonly processId: ProcessId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface RepositoriesListParams {
@@ -967,7 +882,7 @@ export interface RepositoriesCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewRepository;
@@ -983,12 +898,6 @@ export interface RepositoriesUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: RepositoryPatch;
 }
 
@@ -998,12 +907,6 @@ export interface RepositoriesDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface RepositoriesBranchesParams {
@@ -1052,12 +955,6 @@ export interface RepositorySetupsProposeParams {
 
 export interface RepositorySetupsStoreParams {
   readonly repositoryId: RepositoryId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface PermissionRulesListParams {
@@ -1070,12 +967,6 @@ export interface PermissionRulesListParams {
 export interface PermissionRulesDeleteParams {
   /** ID of the rule. */
   readonly ruleId: Uuid;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface SessionHostGrantsReadParams {
@@ -1086,12 +977,6 @@ export interface SessionHostGrantsReadParams {
 
 export interface SessionHostGrantsCreateParams {
   readonly sessionId: SessionId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: NewHostGrant;
 }
 
@@ -1099,12 +984,6 @@ export interface SessionHostGrantsDeleteParams {
   readonly sessionId: SessionId;
   /** ID of the grant. */
   readonly grantId: Uuid;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface HostGrantsListParams {
@@ -1117,12 +996,6 @@ export interface HostGrantsListParams {
 export interface HostGrantsDeleteParams {
   /** ID of the grant. */
   readonly grantId: Uuid;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface SessionChangesListParams {
@@ -1180,7 +1053,7 @@ export interface SessionCommitsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewCommit;
@@ -1191,7 +1064,7 @@ export interface SessionCommitsDeliverParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewDelivery;
@@ -1202,7 +1075,7 @@ export interface SessionDraftsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewDraft;
@@ -1221,7 +1094,7 @@ export interface SessionBranchUpdateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewBranchUpdate;
@@ -1232,7 +1105,7 @@ export interface SessionDiscardsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewDiscard;
@@ -1244,7 +1117,7 @@ export interface SessionDiscardsUndoParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewUndo;
@@ -1259,7 +1132,7 @@ export interface SessionPullRequestsPushParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewPush;
@@ -1274,7 +1147,7 @@ export interface SessionPullRequestsProposeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: PullRequestProposal;
@@ -1289,7 +1162,7 @@ export interface SessionPullRequestsSendFeedbackParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: FeedbackSelection;
@@ -1300,7 +1173,7 @@ export interface SessionPullRequestsMergeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: PullRequestMerge;
@@ -1308,12 +1181,6 @@ export interface SessionPullRequestsMergeParams {
 
 export interface SessionPullRequestsCancelAutoMergeParams {
   readonly sessionId: SessionId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface SessionPullRequestsReplyParams {
@@ -1321,7 +1188,7 @@ export interface SessionPullRequestsReplyParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: ThreadReply;
@@ -1332,7 +1199,7 @@ export interface SessionPullRequestsRequestReviewParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: ReviewerSelection;
@@ -1343,7 +1210,7 @@ export interface SessionPullRequestsRerunChecksParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: CheckSelection;
@@ -1351,22 +1218,10 @@ export interface SessionPullRequestsRerunChecksParams {
 
 export interface SessionPullRequestsDeleteBranchParams {
   readonly sessionId: SessionId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface SessionBranchNamesRenameParams {
   readonly sessionId: SessionId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: BranchName;
 }
 
@@ -1375,7 +1230,7 @@ export interface ComparisonsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewComparison;
@@ -1385,7 +1240,7 @@ export interface ComparisonsEstimateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: ComparisonEstimateRequest;
@@ -1440,7 +1295,7 @@ export interface ComparisonsFeedbackParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: AttemptReference;
@@ -1451,7 +1306,7 @@ export interface ComparisonsRetestParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1461,7 +1316,7 @@ export interface ComparisonsKeepParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: AttemptReference;
@@ -1472,7 +1327,7 @@ export interface ComparisonsStopParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1482,7 +1337,7 @@ export interface ReviewsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewReview;
@@ -1515,7 +1370,7 @@ export interface ReviewsSendParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: FindingsToSend;
@@ -1527,7 +1382,7 @@ export interface ReviewsDismissParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: FindingsToDismiss;
@@ -1539,7 +1394,7 @@ export interface ReviewsRetestParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1550,7 +1405,7 @@ export interface ReviewsStopParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1560,7 +1415,7 @@ export interface SessionTestsRunParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1574,7 +1429,7 @@ export interface LandingsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewLanding;
@@ -1604,7 +1459,7 @@ export interface LandingsApproveParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: LandingApproval;
@@ -1616,7 +1471,7 @@ export interface LandingsRejectParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: LandingRejection;
@@ -1628,7 +1483,7 @@ export interface LandingsReviewParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: LandingReview;
@@ -1640,7 +1495,7 @@ export interface LandingsRetryParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1651,7 +1506,7 @@ export interface LandingsStopParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1671,7 +1526,7 @@ export interface FilesCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   /** Keep the files visible to others, even if their first use is in a private session. */
@@ -1691,12 +1546,6 @@ export interface FilesReadParams {
 
 export interface FilesDeleteParams {
   readonly fileId: FileId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
@@ -1710,7 +1559,7 @@ export interface FilesRestoreParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1756,7 +1605,7 @@ export interface UploadsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   /** Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`. */
@@ -1791,12 +1640,6 @@ export interface UploadsDeleteParams {
   readonly uploadId: FileId;
   /** Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`. */
   readonly tusResumable?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface AgentsListParams {
@@ -1833,12 +1676,6 @@ export interface AgentsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface AgentSignInsStartParams {
@@ -1876,18 +1713,7 @@ export interface AgentProgramsReadNewestParams {
 export interface AgentProgramsInstallParams {
   /** The `id` of a listed program, for example `claude-code`. */
   readonly programId: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: AgentProgramVersion;
-}
-
-export interface AgentProgramsReadInstallationParams {
-  /** The `id` of a listed program, for example `claude-code`. */
-  readonly programId: string;
 }
 
 export interface ModelListsCreateParams {
@@ -1911,12 +1737,6 @@ export interface SessionMcpServersWriteParams {
 export interface SessionMcpServersDeleteParams {
   readonly sessionId: SessionId;
   readonly name: McpServerName;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface AgentMcpServersListParams {
@@ -1936,12 +1756,6 @@ export interface AgentMcpServersWriteParams {
 export interface AgentMcpServersDeleteParams {
   readonly agentType: AgentType;
   readonly name: McpServerName;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface McpServersListParams {
@@ -1970,12 +1784,6 @@ export interface McpServersDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface McpConnectionsListParams {
@@ -1996,12 +1804,6 @@ export interface McpConnectionsCompleteParams {
 
 export interface McpConnectionsDeleteParams {
   readonly name: McpServerName;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export type MeReadParams = Record<never, never>;
@@ -2013,12 +1815,6 @@ export interface MeUpdatePreferencesParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: PreferencesPatch;
 }
 
@@ -2048,12 +1844,6 @@ export interface MeDeleteDeviceParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface UsersReadNameParams {
@@ -2069,12 +1859,6 @@ export interface MembersListParams {
 }
 
 export interface MembersCreateParams {
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: NewMember;
 }
 
@@ -2084,12 +1868,6 @@ export interface MembersReadParams {
 
 export interface MembersUpdateParams {
   readonly userId: UserId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: MemberPatch;
 }
 
@@ -2108,22 +1886,10 @@ export interface MembersDeleteParams {
    * else the owner who joined first.
    */
   readonly successor?: UserId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface MembersEraseParams {
   readonly userId: UserId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export type NotificationsReadParams = Record<never, never>;
@@ -2142,7 +1908,7 @@ export interface NotificationsTestParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NotificationTest;
@@ -2162,7 +1928,7 @@ export interface InboxReadParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2172,7 +1938,7 @@ export interface InboxArchiveParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2181,7 +1947,7 @@ export interface InboxReadAllParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2193,33 +1959,15 @@ export interface TenantSettingsUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: SettingsPatch;
 }
 
 export interface RetentionPreviewParams {
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: RetentionPreviewRequest;
 }
 
 export interface RetentionPreviewAutomationParams {
   readonly automationId: AutomationId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: RetentionPreviewRequest;
 }
 
@@ -2234,7 +1982,7 @@ export interface ProjectsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewProject;
@@ -2250,12 +1998,6 @@ export interface ProjectsUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: ProjectPatch;
 }
 
@@ -2265,12 +2007,6 @@ export interface ProjectsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface RoomsListParams {
@@ -2284,7 +2020,7 @@ export interface RoomsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewRoom;
@@ -2300,12 +2036,6 @@ export interface RoomsUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: RoomPatch;
 }
 
@@ -2315,34 +2045,16 @@ export interface RoomsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface RoomsInviteParams {
   readonly roomId: RoomId;
   readonly userId: UserId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface RoomsUninviteParams {
   readonly roomId: RoomId;
   readonly userId: UserId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface RoomsParticipantsParams {
@@ -2381,7 +2093,7 @@ export interface RoomsTriggerParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewRoomEvent;
@@ -2392,12 +2104,6 @@ export interface RoomTokensCreateParams {
 }
 
 export interface RoomTokensRevokeParams {
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: RoomTokenRevocation;
 }
 
@@ -2409,10 +2115,7 @@ export interface ApiKeysListParams {
 }
 
 export interface ApiKeysCreateParams {
-  readonly body: Omit<NewApiKey, "expiresAt"> & {
-    /** Time at which the key expires. By default it does not expire. */
-    expiresAt?: Instant | Date;
-  };
+  readonly body: NewApiKey;
 }
 
 export interface ApiKeysReadParams {
@@ -2425,16 +2128,7 @@ export interface ApiKeysUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
-  readonly body: Omit<ApiKeyPatch, "expiresAt"> & {
-    /** Time at which the key expires; null if it does not expire. */
-    expiresAt?: Instant | null | Date;
-  };
+  readonly body: ApiKeyPatch;
 }
 
 export interface ApiKeysDeleteParams {
@@ -2443,12 +2137,6 @@ export interface ApiKeysDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface ApiKeysRotateParams {
@@ -2473,12 +2161,6 @@ export interface RolesWriteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: NewRole;
 }
 
@@ -2488,12 +2170,6 @@ export interface RolesDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface JobsListParams {
@@ -2516,7 +2192,7 @@ export interface JobsCancelParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2526,7 +2202,7 @@ export interface JobsRetryParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2535,7 +2211,7 @@ export interface JobsRetryAllParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: JobRetry;
@@ -2556,7 +2232,7 @@ export interface SkillsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   /** The files, or a form that contains them. The name of a `Blob` is `blob`; use a `File` to name it. */
@@ -2569,12 +2245,6 @@ export interface SkillsReadParams {
 
 export interface SkillsReplaceParams {
   readonly skillId: SkillId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
@@ -2589,12 +2259,6 @@ export interface SkillsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface SkillsContentParams {
@@ -2606,7 +2270,7 @@ export interface SkillsEnableParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: SkillScope;
@@ -2617,7 +2281,7 @@ export interface SkillsDisableParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: SkillScope;
@@ -2628,7 +2292,7 @@ export interface SkillsResetParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: SkillScope;
@@ -2649,9 +2313,9 @@ export interface SearchFindParams {
   /** User who wrote the message, created the resource, or caused the entry. */
   readonly userId?: UserId;
   /** Earliest time of a result. */
-  readonly from?: Instant | Date;
+  readonly from?: Rfc3339Time;
   /** Time before which the results lie. */
-  readonly to?: Instant | Date;
+  readonly to?: Rfc3339Time;
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
   readonly limit?: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
@@ -2681,9 +2345,9 @@ export interface SearchSuggestParams {
   /** User who wrote the message, created the resource, or caused the entry. */
   readonly userId?: UserId;
   /** Earliest time of a result. */
-  readonly from?: Instant | Date;
+  readonly from?: Rfc3339Time;
   /** Time before which the results lie. */
-  readonly to?: Instant | Date;
+  readonly to?: Rfc3339Time;
   /** Maximum number of suggestions. */
   readonly limit?: number;
 }
@@ -2714,12 +2378,6 @@ export interface SignInProvidersDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface DirectoriesReadParams {
@@ -2732,12 +2390,6 @@ export interface DirectoriesWriteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: DirectoryRules;
 }
 
@@ -2747,12 +2399,6 @@ export interface DirectoriesCreateTokenParams {
 
 export interface DirectoriesDeleteTokenParams {
   readonly name: SignInProviderName;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface CredentialsListParams {
@@ -2779,7 +2425,7 @@ export interface CredentialsRotateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewKeyRotation;
@@ -2791,12 +2437,6 @@ export interface CredentialsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface PersonalCredentialsListParams {
@@ -2825,12 +2465,6 @@ export interface PersonalCredentialsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface PersonalSignInsStartParams {
@@ -2862,12 +2496,6 @@ export interface PersonalSignedInAgentsListParams {
 
 export interface PersonalSignedInAgentsDeleteParams {
   readonly agentType: AgentType;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface SignedInAgentsListParams {
@@ -2879,22 +2507,10 @@ export interface SignedInAgentsListParams {
 
 export interface SignedInAgentsDeleteParams {
   readonly agentType: AgentType;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface SignedInAgentsClaimParams {
   readonly agentType: AgentType;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface InvitationsListParams {
@@ -2910,12 +2526,6 @@ export interface InvitationsCreateParams {
 
 export interface InvitationsDeleteParams {
   readonly invitationId: InvitationId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface InvitationsAcceptParams {
@@ -2949,12 +2559,6 @@ export interface IntegrationsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface WebhooksListParams {
@@ -2978,12 +2582,6 @@ export interface WebhooksUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: WebhookPatch;
 }
 
@@ -2993,12 +2591,6 @@ export interface WebhooksDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface WebhooksTestParams {
@@ -3006,7 +2598,7 @@ export interface WebhooksTestParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3031,7 +2623,7 @@ export interface WebhooksRedeliverParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3049,7 +2641,7 @@ export interface TenantsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewTenant;
@@ -3065,12 +2657,6 @@ export interface TenantsUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: TenantPatch;
 }
 
@@ -3083,7 +2669,7 @@ export interface TenantsSuspendParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3093,7 +2679,7 @@ export interface TenantsResumeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3103,7 +2689,7 @@ export interface TenantsArchiveParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3113,7 +2699,7 @@ export interface TenantsPurgeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: TenantPurge;
@@ -3128,12 +2714,6 @@ export interface FlagsWriteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: FlagSet;
 }
 
@@ -3157,7 +2737,7 @@ export interface GatewaysDrainParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3197,7 +2777,7 @@ export interface StorageFreeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: StorageToFree;
@@ -3222,9 +2802,9 @@ export interface BillingLedgerParams {
   /** User who ran the turns, or granted the credits. */
   readonly userId?: UserId;
   /** Time of the first entry. */
-  readonly from?: Instant | Date;
+  readonly from?: Rfc3339Time;
   /** Time after the last entry. */
-  readonly to?: Instant | Date;
+  readonly to?: Rfc3339Time;
 }
 
 export interface BillingExportParams {
@@ -3235,9 +2815,9 @@ export interface BillingExportParams {
   /** User who ran the turns, or granted the credits. */
   readonly userId?: UserId;
   /** Time of the first entry. */
-  readonly from?: Instant | Date;
+  readonly from?: Rfc3339Time;
   /** Time after the last entry. */
-  readonly to?: Instant | Date;
+  readonly to?: Rfc3339Time;
 }
 
 export interface BillingUsageParams {
@@ -3270,7 +2850,7 @@ export interface BillingGrantParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewGrant;
@@ -3283,12 +2863,6 @@ export interface BillingWriteBudgetParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: Budget;
 }
 
@@ -3303,19 +2877,13 @@ export interface AutomationsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewAutomation;
 }
 
 export interface AutomationsPreviewParams {
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
   readonly body: TriggerPreview;
 }
 
@@ -3338,12 +2906,6 @@ export interface AutomationsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export interface AutomationsRunParams {
@@ -3351,7 +2913,7 @@ export interface AutomationsRunParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3361,7 +2923,7 @@ export interface AutomationsPauseParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3371,7 +2933,7 @@ export interface AutomationsResumeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3403,7 +2965,7 @@ export interface AutomationRunsCancelParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3413,7 +2975,7 @@ export interface AutomationRunsRetryParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -3424,7 +2986,7 @@ export interface AutomationRunStepsDecideParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: StepDecision;
@@ -3441,7 +3003,7 @@ export interface ExportsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewExport;
@@ -3470,7 +3032,7 @@ export interface ImportsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewImport;
@@ -3523,7 +3085,7 @@ export interface GithubCreateIssueParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewGithubIssue;
@@ -3552,7 +3114,7 @@ export interface GithubCommentParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewGithubComment;
@@ -3575,7 +3137,7 @@ export interface GithubCreatePullRequestParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
+   * different request, or if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewGithubPullRequest;
@@ -3594,12 +3156,6 @@ export interface PairedDevicesListParams {
 
 export interface PairedDevicesDeleteParams {
   readonly pairedDeviceId: PairedDeviceId;
-  /**
-   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or, with `Retry-After`, if the first request is still being processed.
-   */
-  readonly idempotencyKey?: string;
 }
 
 export type OperationsHealthParams = Record<never, never>;
@@ -3712,7 +3268,7 @@ export class SessionsRest {
    * Requires `session:write`. `PATCH /api/v1/sessions/{sessionId}`.
    */
   update(input: SessionsUpdateParams, options?: RequestOptions): Promise<Answer<Session>> {
-    return this.#rest.request<Session>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Session>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 
   /**
@@ -3721,7 +3277,7 @@ export class SessionsRest {
    * Requires `session:delete`. `DELETE /api/v1/sessions/{sessionId}`.
    */
   delete(input: SessionsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -3883,7 +3439,7 @@ export class PreparedSessionRest {
    * Requires `session:create`. `DELETE /api/v1/prepared-session`.
    */
   discard(input: PreparedSessionDiscardParams = {}, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/prepared-session","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/prepared-session","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -4080,7 +3636,7 @@ export class SessionInvitationsRest {
    * Requires `session:write`. `PUT /api/v1/sessions/{sessionId}/members/{userId}`.
    */
   invite(input: SessionInvitationsInviteParams, options?: RequestOptions): Promise<Answer<Session>> {
-    return this.#rest.request<Session>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/members/{userId}","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Session>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/members/{userId}","body":"json"}, input, options);
   }
 
   /**
@@ -4090,7 +3646,7 @@ export class SessionInvitationsRest {
    * Requires `session:read`. `DELETE /api/v1/sessions/{sessionId}/members/{userId}`.
    */
   uninvite(input: SessionInvitationsUninviteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/members/{userId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/members/{userId}","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -4118,7 +3674,7 @@ export class PrivateSessionsRest {
    * Requires `session:manage` and `session:read`. `POST /api/v1/private-sessions/{privateSessionId}/open`.
    */
   open(input: PrivateSessionsOpenParams, options?: RequestOptions): Promise<Answer<Session>> {
-    return this.#rest.request<Session>({"method":"POST","path":"/api/v1/private-sessions/{privateSessionId}/open","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Session>({"method":"POST","path":"/api/v1/private-sessions/{privateSessionId}/open","body":"json"}, input, options);
   }
 }
 
@@ -4144,7 +3700,7 @@ export class SessionQueueRest {
    * Requires `session:write`. `PATCH /api/v1/sessions/{sessionId}/queue/{turnId}`.
    */
   update(input: SessionQueueUpdateParams, options?: RequestOptions): Promise<Answer<TurnReceipt>> {
-    return this.#rest.request<TurnReceipt>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/queue/{turnId}","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<TurnReceipt>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/queue/{turnId}","body":"json"}, input, options);
   }
 
   /**
@@ -4153,7 +3709,7 @@ export class SessionQueueRest {
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/queue/{turnId}`.
    */
   withdraw(input: SessionQueueWithdrawParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/queue/{turnId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/queue/{turnId}","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -4171,7 +3727,7 @@ export class SessionPausesRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pause/resume`.
    */
   resume(input: SessionPausesResumeParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pause/resume","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pause/resume","body":"none","statuses":[204]}, input, options);
   }
 
   /**
@@ -4181,7 +3737,7 @@ export class SessionPausesRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pause/stop`.
    */
   stop(input: SessionPausesStopParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pause/stop","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pause/stop","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -4199,7 +3755,7 @@ export class LimitChoicesRest {
    * Requires `session:write` and `session:create`. `PUT /api/v1/agents/{agentType}/limit-choice`.
    */
   write(input: LimitChoicesWriteParams, options?: RequestOptions): Promise<Answer<LimitChoice>> {
-    return this.#rest.request<LimitChoice>({"method":"PUT","path":"/api/v1/agents/{agentType}/limit-choice","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<LimitChoice>({"method":"PUT","path":"/api/v1/agents/{agentType}/limit-choice","body":"json"}, input, options);
   }
 }
 
@@ -4226,7 +3782,7 @@ export class SessionSettingsRest {
    * Requires `session:write`. `PATCH /api/v1/sessions/{sessionId}/settings`.
    */
   update(input: SessionSettingsUpdateParams, options?: RequestOptions): Promise<Answer<AgentSettings>> {
-    return this.#rest.request<AgentSettings>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/settings","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<AgentSettings>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/settings","body":"json"}, input, options);
   }
 }
 
@@ -4266,7 +3822,7 @@ export class SessionValuesRest {
    * Requires `config:write` and `session:read`. `PATCH /api/v1/sessions/{sessionId}/values`.
    */
   update(input: SessionValuesUpdateParams, options?: RequestOptions): Promise<Answer<SessionValueSet>> {
-    return this.#rest.request<SessionValueSet>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/values","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<SessionValueSet>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/values","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 }
 
@@ -4488,7 +4044,7 @@ export class SessionProcessesRest {
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/processes/{processId}`.
    */
   delete(input: SessionProcessesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/processes/{processId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/processes/{processId}","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -4532,22 +4088,13 @@ export class RepositoriesRest {
   }
 
   /**
-   * Repeats `GET /api/v1/repositories/{repositoryId}` until the work has ended, and returns it.
-   *
-   * The work has ended if `state` is `ready` or `failed`.
-   */
-  wait(input: RepositoriesReadParams, options?: WaitOptions<Repository>): Promise<Answer<Repository>> {
-    return this.#rest.wait<Repository>({"method":"GET","path":"/api/v1/repositories/{repositoryId}","body":"json"}, input, {"property":"state","final":["ready","failed"],"needsPerson":[]}, options);
-  }
-
-  /**
    * Updates a repository. Omitted fields stay unchanged. Fails with `CONFLICT` if another repository has the new location, and with
    * `INVALID_MESSAGE` for another `kind`.
    *
    * Requires `integration:manage`. `PATCH /api/v1/repositories/{repositoryId}`.
    */
   update(input: RepositoriesUpdateParams, options?: RequestOptions): Promise<Answer<Repository>> {
-    return this.#rest.request<Repository>({"method":"PATCH","path":"/api/v1/repositories/{repositoryId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Repository>({"method":"PATCH","path":"/api/v1/repositories/{repositoryId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 
   /**
@@ -4559,7 +4106,7 @@ export class RepositoriesRest {
    * Requires `integration:manage`. `DELETE /api/v1/repositories/{repositoryId}`.
    */
   delete(input: RepositoriesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/repositories/{repositoryId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/repositories/{repositoryId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -4634,7 +4181,7 @@ export class RepositorySetupsRest {
    * Requires `integration:manage`. `POST /api/v1/repositories/{repositoryId}/setup/file`.
    */
   store(input: RepositorySetupsStoreParams, options?: RequestOptions): Promise<Answer<SetupFile>> {
-    return this.#rest.request<SetupFile>({"method":"POST","path":"/api/v1/repositories/{repositoryId}/setup/file","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<SetupFile>({"method":"POST","path":"/api/v1/repositories/{repositoryId}/setup/file","body":"json"}, input, options);
   }
 }
 
@@ -4660,7 +4207,7 @@ export class PermissionRulesRest {
    * Requires `session:read`. `DELETE /api/v1/me/permission-rules/{ruleId}`.
    */
   delete(input: PermissionRulesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/permission-rules/{ruleId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/permission-rules/{ruleId}","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -4688,7 +4235,7 @@ export class SessionHostGrantsRest {
    * Requires `session:write` and `host:grant`. `POST /api/v1/sessions/{sessionId}/host-grants`.
    */
   create(input: SessionHostGrantsCreateParams, options?: RequestOptions): Promise<Answer<HostGrant>> {
-    return this.#rest.request<HostGrant>({"method":"POST","path":"/api/v1/sessions/{sessionId}/host-grants","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
+    return this.#rest.request<HostGrant>({"method":"POST","path":"/api/v1/sessions/{sessionId}/host-grants","body":"json","statuses":[201]}, input, options);
   }
 
   /**
@@ -4697,7 +4244,7 @@ export class SessionHostGrantsRest {
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/host-grants/{grantId}`.
    */
   delete(input: SessionHostGrantsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/host-grants/{grantId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/host-grants/{grantId}","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -4723,7 +4270,7 @@ export class HostGrantsRest {
    * Requires `integration:manage`. `DELETE /api/v1/host-grants/{grantId}`.
    */
   delete(input: HostGrantsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/host-grants/{grantId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/host-grants/{grantId}","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -5021,7 +4568,7 @@ export class SessionPullRequestsRest {
    * Requires `session:write` and `credential:manage`. `DELETE /api/v1/sessions/{sessionId}/pull-request/auto-merge`.
    */
   cancelAutoMerge(input: SessionPullRequestsCancelAutoMergeParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
-    return this.#rest.request<SessionPullRequest>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/pull-request/auto-merge","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<SessionPullRequest>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/pull-request/auto-merge","body":"json"}, input, options);
   }
 
   /**
@@ -5065,7 +4612,7 @@ export class SessionPullRequestsRest {
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/pull-request/branch`.
    */
   deleteBranch(input: SessionPullRequestsDeleteBranchParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
-    return this.#rest.request<SessionPullRequest>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/pull-request/branch","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<SessionPullRequest>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/pull-request/branch","body":"json"}, input, options);
   }
 }
 
@@ -5090,7 +4637,7 @@ export class SessionBranchNamesRest {
    * Requires `session:write`. `PUT /api/v1/sessions/{sessionId}/branch/name`.
    */
   rename(input: SessionBranchNamesRenameParams, options?: RequestOptions): Promise<Answer<BranchName>> {
-    return this.#rest.request<BranchName>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/branch/name","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<BranchName>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/branch/name","body":"json"}, input, options);
   }
 }
 
@@ -5139,16 +4686,6 @@ export class ComparisonsRest {
    */
   read(input: ComparisonsReadParams, options?: RequestOptions): Promise<Answer<Comparison>> {
     return this.#rest.request<Comparison>({"method":"GET","path":"/api/v1/comparisons/{comparisonId}","body":"json"}, input, options);
-  }
-
-  /**
-   * Repeats `GET /api/v1/comparisons/{comparisonId}` until the work has ended, and returns it.
-   *
-   * The work has ended if `state` is `ready`, `stopped` or `kept`.
-   * A wait also ends for a person, if `needsPerson` is true.
-   */
-  wait(input: ComparisonsReadParams, options?: WaitOptions<Comparison>): Promise<Answer<Comparison>> {
-    return this.#rest.wait<Comparison>({"method":"GET","path":"/api/v1/comparisons/{comparisonId}","body":"json"}, input, {"property":"state","final":["ready","stopped","kept"],"needsPerson":[]}, options);
   }
 
   /**
@@ -5263,16 +4800,6 @@ export class ReviewsRest {
   }
 
   /**
-   * Repeats `GET /api/v1/sessions/{sessionId}/reviews/{reviewId}` until the work has ended, and returns it.
-   *
-   * The work has ended if `state` is `ready`, `stopped` or `failed`.
-   * A wait also ends for a person, if `state` is `waiting` or `needsPerson` is true.
-   */
-  wait(input: ReviewsReadParams, options?: WaitOptions<Review>): Promise<Answer<Review>> {
-    return this.#rest.wait<Review>({"method":"GET","path":"/api/v1/sessions/{sessionId}/reviews/{reviewId}","body":"json"}, input, {"property":"state","final":["ready","stopped","failed"],"needsPerson":["waiting"]}, options);
-  }
-
-  /**
    * Sends findings to the author. They become its next prompt, with their tests. After that turn, the reviewer's versions of the tests run
    * again. Fails with `INVALID_STATE` while a review of the session is running, or if there is nothing to send.
    *
@@ -5339,15 +4866,6 @@ export class SessionTestsRest {
   read(input: SessionTestsReadParams, options?: RequestOptions): Promise<Answer<SessionTestRun>> {
     return this.#rest.request<SessionTestRun>({"method":"GET","path":"/api/v1/sessions/{sessionId}/tests","body":"json"}, input, options);
   }
-
-  /**
-   * Repeats `GET /api/v1/sessions/{sessionId}/tests` until the work has ended, and returns it.
-   *
-   * The work has ended if `status` is `passed`, `failed`, `incompatible`, `timed_out`, `error` or `cancelled`.
-   */
-  wait(input: SessionTestsReadParams, options?: WaitOptions<SessionTestRun>): Promise<Answer<SessionTestRun>> {
-    return this.#rest.wait<SessionTestRun>({"method":"GET","path":"/api/v1/sessions/{sessionId}/tests","body":"json"}, input, {"property":"status","final":["passed","failed","incompatible","timed_out","error","cancelled"],"needsPerson":[]}, options);
-  }
 }
 
 export class LandingsRest {
@@ -5399,16 +4917,6 @@ export class LandingsRest {
    */
   read(input: LandingsReadParams, options?: RequestOptions): Promise<Answer<Landing>> {
     return this.#rest.request<Landing>({"method":"GET","path":"/api/v1/sessions/{sessionId}/landings/{landingId}","body":"json"}, input, options);
-  }
-
-  /**
-   * Repeats `GET /api/v1/sessions/{sessionId}/landings/{landingId}` until the work has ended, and returns it.
-   *
-   * The work has ended if `state` is `landed`, `ready` or `stopped`.
-   * A wait also ends for a person, if `state` is `held` or `needsPerson` is true.
-   */
-  wait(input: LandingsReadParams, options?: WaitOptions<Landing>): Promise<Answer<Landing>> {
-    return this.#rest.wait<Landing>({"method":"GET","path":"/api/v1/sessions/{sessionId}/landings/{landingId}","body":"json"}, input, {"property":"state","final":["landed","ready","stopped"],"needsPerson":["held"]}, options);
   }
 
   /**
@@ -5551,7 +5059,7 @@ export class FilesRest {
    * Requires `file:write`. `DELETE /api/v1/files/{fileId}`.
    */
   delete(input: FilesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/files/{fileId}","body":"none","query":["permanent"],"headers":{"idempotencyKey":"idempotency-key","ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/files/{fileId}","body":"none","query":["permanent"],"headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -5664,7 +5172,7 @@ export class UploadsRest {
    * Requires `file:write`. `DELETE /api/v1/uploads/{uploadId}`.
    */
   delete(input: UploadsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/uploads/{uploadId}","body":"none","headers":{"tusResumable":"tus-resumable","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/uploads/{uploadId}","body":"none","headers":{"tusResumable":"tus-resumable"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5734,7 +5242,7 @@ export class AgentsRest {
    * Requires `credential:manage`. `DELETE /api/v1/agents/{agentType}`.
    */
   delete(input: AgentsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/agents/{agentType}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/agents/{agentType}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5746,7 +5254,7 @@ export class AgentSignInsRest {
   }
 
   /**
-   * Starts a sign-in of an agent's program. Wait until it has a `url`, and then until it has ended. It fails after
+   * Starts a sign-in of an agent's program. Read the sign-in until it has a `url`, and then until it has ended. It fails after
    * `agentSignInTimeout`, and if the agent has no sign-in. A running sign-in of the same agent on the same gateway is cancelled.
    *
    * `POST /api/v1/agent-sign-ins`.
@@ -5762,16 +5270,6 @@ export class AgentSignInsRest {
    */
   read(input: AgentSignInsReadParams, options?: RequestOptions): Promise<Answer<AgentSignIn>> {
     return this.#rest.request<AgentSignIn>({"method":"GET","path":"/api/v1/agent-sign-ins/{signInId}","body":"json"}, input, options);
-  }
-
-  /**
-   * Repeats `GET /api/v1/agent-sign-ins/{signInId}` until the work has ended, and returns it.
-   *
-   * The work has ended if `status` is `complete`, `failed` or `cancelled`.
-   * A wait also ends for a person, if `status` is `waiting`.
-   */
-  wait(input: AgentSignInsReadParams, options?: WaitOptions<AgentSignIn>): Promise<Answer<AgentSignIn>> {
-    return this.#rest.wait<AgentSignIn>({"method":"GET","path":"/api/v1/agent-sign-ins/{signInId}","body":"json"}, input, {"property":"status","final":["complete","failed","cancelled"],"needsPerson":["waiting"]}, options);
   }
 
   /**
@@ -5820,32 +5318,14 @@ export class AgentProgramsRest {
   }
 
   /**
-   * Starts to install a version of a program for all tenants. Responds before the installation has ended. Agents that start
+   * Starts to install a version of a program for all tenants. List the programs until its `installation` has ended. Agents that start
    * afterwards run this version, until a release of the gateway tests a newer one. Running agents keep theirs. Fails with `CONFLICT`
    * while the gateway installs another version, and if `usesOwnCommand` is true.
    *
    * `POST /api/v1/agent-programs/{programId}/install`.
    */
   install(input: AgentProgramsInstallParams, options?: RequestOptions): Promise<Answer<ProgramInstallation>> {
-    return this.#rest.request<ProgramInstallation>({"method":"POST","path":"/api/v1/agent-programs/{programId}/install","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
-  }
-
-  /**
-   * Returns the last installation of a program. Fails with `NOT_FOUND` if no running gateway has begun one.
-   *
-   * Requires `credential:manage`. `GET /api/v1/agent-programs/{programId}/installation`.
-   */
-  readInstallation(input: AgentProgramsReadInstallationParams, options?: RequestOptions): Promise<Answer<ProgramInstallation>> {
-    return this.#rest.request<ProgramInstallation>({"method":"GET","path":"/api/v1/agent-programs/{programId}/installation","body":"json"}, input, options);
-  }
-
-  /**
-   * Repeats `GET /api/v1/agent-programs/{programId}/installation` until the work has ended, and returns it.
-   *
-   * The work has ended if `state` is `complete` or `failed`.
-   */
-  waitForInstallation(input: AgentProgramsReadInstallationParams, options?: WaitOptions<ProgramInstallation>): Promise<Answer<ProgramInstallation>> {
-    return this.#rest.wait<ProgramInstallation>({"method":"GET","path":"/api/v1/agent-programs/{programId}/installation","body":"json"}, input, {"property":"state","final":["complete","failed"],"needsPerson":[]}, options);
+    return this.#rest.request<ProgramInstallation>({"method":"POST","path":"/api/v1/agent-programs/{programId}/install","body":"json","statuses":[202]}, input, options);
   }
 }
 
@@ -5899,7 +5379,7 @@ export class SessionMcpServersRest {
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/mcp-servers/{name}`.
    */
   delete(input: SessionMcpServersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/mcp-servers/{name}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/mcp-servers/{name}","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -5935,7 +5415,7 @@ export class AgentMcpServersRest {
    * Requires `config:manage`. `DELETE /api/v1/agents/{agentType}/mcp-servers/{name}`.
    */
   delete(input: AgentMcpServersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/agents/{agentType}/mcp-servers/{name}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/agents/{agentType}/mcp-servers/{name}","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -5980,7 +5460,7 @@ export class McpServersRest {
    * Requires `credential:manage`. `DELETE /api/v1/mcp-servers/{name}`.
    */
   delete(input: McpServersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/mcp-servers/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/mcp-servers/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6028,7 +5508,7 @@ export class McpConnectionsRest {
    * Requires `session:read`. `DELETE /api/v1/me/mcp-connections/{name}`.
    */
   delete(input: McpConnectionsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/mcp-connections/{name}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/mcp-connections/{name}","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -6066,7 +5546,7 @@ export class MeRest {
    * Requires `config:write`. `PATCH /api/v1/me/preferences`.
    */
   updatePreferences(input: MeUpdatePreferencesParams, options?: RequestOptions): Promise<Answer<Preferences>> {
-    return this.#rest.request<Preferences>({"method":"PATCH","path":"/api/v1/me/preferences","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Preferences>({"method":"PATCH","path":"/api/v1/me/preferences","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 
   /**
@@ -6102,7 +5582,7 @@ export class MeRest {
    * Requires `config:write`. `DELETE /api/v1/me/devices/{deviceId}`.
    */
   deleteDevice(input: MeDeleteDeviceParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/devices/{deviceId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/devices/{deviceId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6145,7 +5625,7 @@ export class MembersRest {
    * Requires `member:write`. `POST /api/v1/members`.
    */
   create(input: MembersCreateParams, options?: RequestOptions): Promise<Answer<Member>> {
-    return this.#rest.request<Member>({"method":"POST","path":"/api/v1/members","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
+    return this.#rest.request<Member>({"method":"POST","path":"/api/v1/members","body":"json","statuses":[201]}, input, options);
   }
 
   /**
@@ -6163,7 +5643,7 @@ export class MembersRest {
    * Requires `member:write`. `PATCH /api/v1/members/{userId}`.
    */
   update(input: MembersUpdateParams, options?: RequestOptions): Promise<Answer<Member>> {
-    return this.#rest.request<Member>({"method":"PATCH","path":"/api/v1/members/{userId}","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Member>({"method":"PATCH","path":"/api/v1/members/{userId}","body":"json"}, input, options);
   }
 
   /**
@@ -6202,7 +5682,7 @@ export class MembersRest {
    * Requires `member:delete`. `DELETE /api/v1/members/{userId}`.
    */
   delete(input: MembersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/members/{userId}","body":"none","query":["successor"],"headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/members/{userId}","body":"none","query":["successor"],"statuses":[204]}, input, options);
   }
 
   /**
@@ -6216,7 +5696,7 @@ export class MembersRest {
    * Requires `member:delete`. `DELETE /api/v1/members/{userId}/account`.
    */
   erase(input: MembersEraseParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/members/{userId}/account","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/members/{userId}/account","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -6346,7 +5826,7 @@ export class TenantSettingsRest {
    * Requires `config:manage`. `PATCH /api/v1/settings`.
    */
   update(input: TenantSettingsUpdateParams, options?: RequestOptions): Promise<Answer<Settings>> {
-    return this.#rest.request<Settings>({"method":"PATCH","path":"/api/v1/settings","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Settings>({"method":"PATCH","path":"/api/v1/settings","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 }
 
@@ -6363,7 +5843,7 @@ export class RetentionRest {
    * Requires `config:manage` and `session:read`. `POST /api/v1/retention/preview`.
    */
   preview(input: RetentionPreviewParams, options?: RequestOptions): Promise<Answer<RetentionPreview>> {
-    return this.#rest.request<RetentionPreview>({"method":"POST","path":"/api/v1/retention/preview","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<RetentionPreview>({"method":"POST","path":"/api/v1/retention/preview","body":"json"}, input, options);
   }
 
   /**
@@ -6372,7 +5852,7 @@ export class RetentionRest {
    * Requires `automation:read` and `session:read`. `POST /api/v1/automations/{automationId}/retention/preview`.
    */
   previewAutomation(input: RetentionPreviewAutomationParams, options?: RequestOptions): Promise<Answer<RetentionPreview>> {
-    return this.#rest.request<RetentionPreview>({"method":"POST","path":"/api/v1/automations/{automationId}/retention/preview","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<RetentionPreview>({"method":"POST","path":"/api/v1/automations/{automationId}/retention/preview","body":"json"}, input, options);
   }
 }
 
@@ -6416,7 +5896,7 @@ export class ProjectsRest {
    * Requires `project:write`. `PATCH /api/v1/projects/{projectId}`.
    */
   update(input: ProjectsUpdateParams, options?: RequestOptions): Promise<Answer<Project>> {
-    return this.#rest.request<Project>({"method":"PATCH","path":"/api/v1/projects/{projectId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Project>({"method":"PATCH","path":"/api/v1/projects/{projectId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 
   /**
@@ -6426,7 +5906,7 @@ export class ProjectsRest {
    * Requires `project:manage`. `DELETE /api/v1/projects/{projectId}`.
    */
   delete(input: ProjectsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/projects/{projectId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/projects/{projectId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6488,7 +5968,7 @@ export class RoomsRest {
    * Requires `room:create`. `PATCH /api/v1/rooms/{roomId}`.
    */
   update(input: RoomsUpdateParams, options?: RequestOptions): Promise<Answer<Room>> {
-    return this.#rest.request<Room>({"method":"PATCH","path":"/api/v1/rooms/{roomId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Room>({"method":"PATCH","path":"/api/v1/rooms/{roomId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 
   /**
@@ -6498,7 +5978,7 @@ export class RoomsRest {
    * Requires `room:create`. `DELETE /api/v1/rooms/{roomId}`.
    */
   delete(input: RoomsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -6509,7 +5989,7 @@ export class RoomsRest {
    * Requires `room:create`. `PUT /api/v1/rooms/{roomId}/members/{userId}`.
    */
   invite(input: RoomsInviteParams, options?: RequestOptions): Promise<Answer<Room>> {
-    return this.#rest.request<Room>({"method":"PUT","path":"/api/v1/rooms/{roomId}/members/{userId}","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Room>({"method":"PUT","path":"/api/v1/rooms/{roomId}/members/{userId}","body":"json"}, input, options);
   }
 
   /**
@@ -6519,7 +5999,7 @@ export class RoomsRest {
    * Requires `room:read`. `DELETE /api/v1/rooms/{roomId}/members/{userId}`.
    */
   uninvite(input: RoomsUninviteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}/members/{userId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}/members/{userId}","body":"none","statuses":[204]}, input, options);
   }
 
   /**
@@ -6604,7 +6084,7 @@ export class RoomTokensRest {
    * Requires `room:manage`. `POST /api/v1/room-tokens/revoke`.
    */
   revoke(input: RoomTokensRevokeParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"POST","path":"/api/v1/room-tokens/revoke","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"POST","path":"/api/v1/room-tokens/revoke","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -6652,7 +6132,7 @@ export class ApiKeysRest {
    * Requires `config:write`. `PATCH /api/v1/api-keys/{apiKeyId}`.
    */
   update(input: ApiKeysUpdateParams, options?: RequestOptions): Promise<Answer<ApiKey>> {
-    return this.#rest.request<ApiKey>({"method":"PATCH","path":"/api/v1/api-keys/{apiKeyId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<ApiKey>({"method":"PATCH","path":"/api/v1/api-keys/{apiKeyId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 
   /**
@@ -6661,7 +6141,7 @@ export class ApiKeysRest {
    * Requires `config:write`. `DELETE /api/v1/api-keys/{apiKeyId}`.
    */
   delete(input: ApiKeysDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/api-keys/{apiKeyId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/api-keys/{apiKeyId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -6708,7 +6188,7 @@ export class RolesRest {
    * Requires `member:write`. `PUT /api/v1/roles/{name}`.
    */
   write(input: RolesWriteParams, options?: RequestOptions): Promise<Answer<RoleDefinition>> {
-    return this.#rest.request<RoleDefinition>({"method":"PUT","path":"/api/v1/roles/{name}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[200,201]}, input, options);
+    return this.#rest.request<RoleDefinition>({"method":"PUT","path":"/api/v1/roles/{name}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[200,201]}, input, options);
   }
 
   /**
@@ -6717,7 +6197,7 @@ export class RolesRest {
    * Requires `member:write`. `DELETE /api/v1/roles/{name}`.
    */
   delete(input: RolesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/roles/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/roles/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6744,15 +6224,6 @@ export class JobsRest {
    */
   read(input: JobsReadParams, options?: RequestOptions): Promise<Answer<Job>> {
     return this.#rest.request<Job>({"method":"GET","path":"/api/v1/jobs/{jobId}","body":"json"}, input, options);
-  }
-
-  /**
-   * Repeats `GET /api/v1/jobs/{jobId}` until the work has ended, and returns it.
-   *
-   * The work has ended if `state` is `done`, `dead` or `cancelled`.
-   */
-  wait(input: JobsReadParams, options?: WaitOptions<Job>): Promise<Answer<Job>> {
-    return this.#rest.wait<Job>({"method":"GET","path":"/api/v1/jobs/{jobId}","body":"json"}, input, {"property":"state","final":["done","dead","cancelled"],"needsPerson":[]}, options);
   }
 
   /**
@@ -6829,7 +6300,7 @@ export class SkillsRest {
    * Requires `skill:write`. `PUT /api/v1/skills/{skillId}`.
    */
   replace(input: SkillsReplaceParams, options?: RequestOptions): Promise<Answer<Skill>> {
-    return this.#rest.request<Skill>({"method":"PUT","path":"/api/v1/skills/{skillId}","body":"json","takesFiles":true,"headers":{"idempotencyKey":"idempotency-key","ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Skill>({"method":"PUT","path":"/api/v1/skills/{skillId}","body":"json","takesFiles":true,"headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 
   /**
@@ -6838,7 +6309,7 @@ export class SkillsRest {
    * Requires `skill:manage`. `DELETE /api/v1/skills/{skillId}`.
    */
   delete(input: SkillsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/skills/{skillId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/skills/{skillId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -6978,7 +6449,7 @@ export class SignInProvidersRest {
    * Requires `tenant:admin`. `DELETE /api/v1/sign-in-providers/{name}`.
    */
   delete(input: SignInProvidersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sign-in-providers/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sign-in-providers/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 }
 
@@ -7016,7 +6487,7 @@ export class DirectoriesRest {
    * Requires `tenant:admin`. `PUT /api/v1/sign-in-providers/{name}/directory`.
    */
   write(input: DirectoriesWriteParams, options?: RequestOptions): Promise<Answer<ProviderDirectory>> {
-    return this.#rest.request<ProviderDirectory>({"method":"PUT","path":"/api/v1/sign-in-providers/{name}/directory","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<ProviderDirectory>({"method":"PUT","path":"/api/v1/sign-in-providers/{name}/directory","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 
   /**
@@ -7049,7 +6520,7 @@ export class DirectoriesRest {
    * Requires `tenant:admin`. `DELETE /api/v1/sign-in-providers/{name}/scim-token`.
    */
   deleteToken(input: DirectoriesDeleteTokenParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sign-in-providers/{name}/scim-token","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sign-in-providers/{name}/scim-token","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -7103,7 +6574,7 @@ export class CredentialsRest {
    * Requires `credential:manage`. `DELETE /api/v1/credentials/{name}`.
    */
   delete(input: CredentialsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/credentials/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/credentials/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 }
 
@@ -7148,7 +6619,7 @@ export class PersonalCredentialsRest {
    * Requires `session:read`. `DELETE /api/v1/me/credentials/{name}`.
    */
   delete(input: PersonalCredentialsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/credentials/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/credentials/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 }
 
@@ -7160,7 +6631,7 @@ export class PersonalSignInsRest {
   }
 
   /**
-   * Starts a sign-in of the caller at the provider of an agent. Wait until it has a `url`, and then until it has ended. It fails after
+   * Starts a sign-in of the caller at the provider of an agent. Read it until it has a `url`, and then until it has ended. It fails after
    * `agentSignInTimeout`, and if the agent has no sign-in that the gateway can store. A running sign-in of the caller on the same gateway
    * is cancelled.
    *
@@ -7177,16 +6648,6 @@ export class PersonalSignInsRest {
    */
   read(input: PersonalSignInsReadParams, options?: RequestOptions): Promise<Answer<AgentSignIn>> {
     return this.#rest.request<AgentSignIn>({"method":"GET","path":"/api/v1/me/agent-sign-ins/{signInId}","body":"json"}, input, options);
-  }
-
-  /**
-   * Repeats `GET /api/v1/me/agent-sign-ins/{signInId}` until the work has ended, and returns it.
-   *
-   * The work has ended if `status` is `complete`, `failed` or `cancelled`.
-   * A wait also ends for a person, if `status` is `waiting`.
-   */
-  wait(input: PersonalSignInsReadParams, options?: WaitOptions<AgentSignIn>): Promise<Answer<AgentSignIn>> {
-    return this.#rest.wait<AgentSignIn>({"method":"GET","path":"/api/v1/me/agent-sign-ins/{signInId}","body":"json"}, input, {"property":"status","final":["complete","failed","cancelled"],"needsPerson":["waiting"]}, options);
   }
 
   /**
@@ -7230,7 +6691,7 @@ export class PersonalSignedInAgentsRest {
    * Requires `session:read`. `DELETE /api/v1/me/signed-in-agents/{agentType}`.
    */
   delete(input: PersonalSignedInAgentsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/signed-in-agents/{agentType}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/signed-in-agents/{agentType}","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -7257,7 +6718,7 @@ export class SignedInAgentsRest {
    * `DELETE /api/v1/signed-in-agents/{agentType}`.
    */
   delete(input: SignedInAgentsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/signed-in-agents/{agentType}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/signed-in-agents/{agentType}","body":"none","statuses":[204]}, input, options);
   }
 
   /**
@@ -7267,7 +6728,7 @@ export class SignedInAgentsRest {
    * `POST /api/v1/signed-in-agents/{agentType}/claim`.
    */
   claim(input: SignedInAgentsClaimParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"POST","path":"/api/v1/signed-in-agents/{agentType}/claim","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"POST","path":"/api/v1/signed-in-agents/{agentType}/claim","body":"none","statuses":[204]}, input, options);
   }
 }
 
@@ -7303,7 +6764,7 @@ export class InvitationsRest {
    * Requires `member:write`. `DELETE /api/v1/invitations/{invitationId}`.
    */
   delete(input: InvitationsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/invitations/{invitationId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/invitations/{invitationId}","body":"none","statuses":[204]}, input, options);
   }
 
   /**
@@ -7399,7 +6860,7 @@ export class IntegrationsRest {
    * Requires `integration:manage`. `DELETE /api/v1/integrations/{integration}`.
    */
   delete(input: IntegrationsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/integrations/{integration}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/integrations/{integration}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 }
 
@@ -7447,7 +6908,7 @@ export class WebhooksRest {
    * Requires `integration:manage` and `audit:read`. `PATCH /api/v1/webhooks/{webhookId}`.
    */
   update(input: WebhooksUpdateParams, options?: RequestOptions): Promise<Answer<Webhook>> {
-    return this.#rest.request<Webhook>({"method":"PATCH","path":"/api/v1/webhooks/{webhookId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Webhook>({"method":"PATCH","path":"/api/v1/webhooks/{webhookId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 
   /**
@@ -7456,7 +6917,7 @@ export class WebhooksRest {
    * Requires `integration:manage`. `DELETE /api/v1/webhooks/{webhookId}`.
    */
   delete(input: WebhooksDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/webhooks/{webhookId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/webhooks/{webhookId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -7533,21 +6994,12 @@ export class TenantsRest {
   }
 
   /**
-   * Repeats `GET /api/v1/tenants/{tenantId}` until the work has ended, and returns it.
-   *
-   * The work has ended if `state` is `active`, `suspended`, `archived` or `purged`.
-   */
-  wait(input: TenantsReadParams, options?: WaitOptions<Tenant>): Promise<Answer<Tenant>> {
-    return this.#rest.wait<Tenant>({"method":"GET","path":"/api/v1/tenants/{tenantId}","body":"json"}, input, {"property":"state","final":["active","suspended","archived","purged"],"needsPerson":[]}, options);
-  }
-
-  /**
    * Changes the name or the note of a tenant. Fails with `CONFLICT` once a purge has started.
    *
    * `PATCH /api/v1/tenants/{tenantId}`.
    */
   update(input: TenantsUpdateParams, options?: RequestOptions): Promise<Answer<Tenant>> {
-    return this.#rest.request<Tenant>({"method":"PATCH","path":"/api/v1/tenants/{tenantId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<Tenant>({"method":"PATCH","path":"/api/v1/tenants/{tenantId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 
   /**
@@ -7650,7 +7102,7 @@ export class FlagsRest {
    * `PUT /api/v1/flags`.
    */
   write(input: FlagsWriteParams, options?: RequestOptions): Promise<Answer<FlagSet>> {
-    return this.#rest.request<FlagSet>({"method":"PUT","path":"/api/v1/flags","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<FlagSet>({"method":"PUT","path":"/api/v1/flags","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 
   /**
@@ -7845,7 +7297,7 @@ export class BillingRest {
    * Requires `billing:write`. `PUT /api/v1/billing/budget`.
    */
   writeBudget(input: BillingWriteBudgetParams, options?: RequestOptions): Promise<Answer<TenantBudget>> {
-    return this.#rest.request<TenantBudget>({"method":"PUT","path":"/api/v1/billing/budget","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<TenantBudget>({"method":"PUT","path":"/api/v1/billing/budget","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 }
 
@@ -7881,7 +7333,7 @@ export class AutomationsRest {
    * Requires `automation:read`. `POST /api/v1/automations/preview`.
    */
   preview(input: AutomationsPreviewParams, options?: RequestOptions): Promise<Answer<PlannedRuns>> {
-    return this.#rest.request<PlannedRuns>({"method":"POST","path":"/api/v1/automations/preview","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
+    return this.#rest.request<PlannedRuns>({"method":"POST","path":"/api/v1/automations/preview","body":"json"}, input, options);
   }
 
   /**
@@ -7908,7 +7360,7 @@ export class AutomationsRest {
    * Requires `automation:write`. `DELETE /api/v1/automations/{automationId}`.
    */
   delete(input: AutomationsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/automations/{automationId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/automations/{automationId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -7982,16 +7434,6 @@ export class AutomationRunsRest {
    */
   read(input: AutomationRunsReadParams, options?: RequestOptions): Promise<Answer<RecordedRun>> {
     return this.#rest.request<RecordedRun>({"method":"GET","path":"/api/v1/automation-runs/{runId}","body":"json"}, input, options);
-  }
-
-  /**
-   * Repeats `GET /api/v1/automation-runs/{runId}` until the work has ended, and returns it.
-   *
-   * The work has ended if `status` is `succeeded`, `failed`, `cancelled`, `skipped` or `missed`.
-   * A wait also ends for a person, if `status` is `waiting` or `needsPerson` is true.
-   */
-  wait(input: AutomationRunsReadParams, options?: WaitOptions<RecordedRun>): Promise<Answer<RecordedRun>> {
-    return this.#rest.wait<RecordedRun>({"method":"GET","path":"/api/v1/automation-runs/{runId}","body":"json"}, input, {"property":"status","final":["succeeded","failed","cancelled","skipped","missed"],"needsPerson":["waiting"]}, options);
   }
 
   /**
@@ -8084,15 +7526,6 @@ export class ExportsRest {
   }
 
   /**
-   * Repeats `GET /api/v1/exports/{exportId}` until the work has ended, and returns it.
-   *
-   * The work has ended if `state` is `done`, `failed` or `cancelled`.
-   */
-  wait(input: ExportsReadParams, options?: WaitOptions<Export>): Promise<Answer<Export>> {
-    return this.#rest.wait<Export>({"method":"GET","path":"/api/v1/exports/{exportId}","body":"json"}, input, {"property":"state","final":["done","failed","cancelled"],"needsPerson":[]}, options);
-  }
-
-  /**
    * Lists the items that an export has left out, at most `transferProblems`. The list is empty until the export is done.
    *
    * Requires `session:read`. `GET /api/v1/exports/{exportId}/problems`.
@@ -8165,15 +7598,6 @@ export class ImportsRest {
    */
   read(input: ImportsReadParams, options?: RequestOptions): Promise<Answer<Import>> {
     return this.#rest.request<Import>({"method":"GET","path":"/api/v1/imports/{importId}","body":"json"}, input, options);
-  }
-
-  /**
-   * Repeats `GET /api/v1/imports/{importId}` until the work has ended, and returns it.
-   *
-   * The work has ended if `state` is `done`, `failed` or `cancelled`.
-   */
-  wait(input: ImportsReadParams, options?: WaitOptions<Import>): Promise<Answer<Import>> {
-    return this.#rest.wait<Import>({"method":"GET","path":"/api/v1/imports/{importId}","body":"json"}, input, {"property":"state","final":["done","failed","cancelled"],"needsPerson":[]}, options);
   }
 
   /**
@@ -8313,7 +7737,7 @@ export class PairedDevicesRest {
    * `DELETE /api/v1/paired-devices/{pairedDeviceId}`.
    */
   delete(input: PairedDevicesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/paired-devices/{pairedDeviceId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/paired-devices/{pairedDeviceId}","body":"none","statuses":[204]}, input, options);
   }
 }
 

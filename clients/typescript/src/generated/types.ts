@@ -731,10 +731,7 @@ export interface AgentSettings {
   account?: AgentAccount;
 }
 
-/**
- * Request body for changing the settings of a session's agent. Omitted settings stay unchanged. An unknown field that is named like a
- * setting, such as `mode` or `model`, fails with `INVALID_MESSAGE`.
- */
+/** Request body for changing the settings of a session's agent. Omitted settings stay unchanged. */
 export interface AgentSettingsPatch {
   /** ID of the new mode. */
   modeId?: string;
@@ -953,7 +950,7 @@ export interface ApiKeyPatch {
   /** Addresses from which the key can be used. An empty list allows all. */
   allowedAddresses?: AddressRange[];
   /** Time at which the key expires; null if it does not expire. */
-  expiresAt?: Instant | null;
+  expiresAt?: Rfc3339Time | null;
 }
 
 /** Request body for rotating an API key. */
@@ -2915,7 +2912,7 @@ export interface Error {
  * Error codes of the gateway: on `/ws`, over REST, on `/acp`, and for turns that fail. On `/acp`, `error.code` is the number
  * and `error.data.code` the name. Several names may share a number.
  */
-export type ErrorCode = "INVALID_JSON" | "INVALID_MESSAGE" | "INVALID_REQUEST" | "METHOD_NOT_FOUND" | "REQUEST_CANCELLED" | "MESSAGE_TOO_LARGE" | "UNAUTHENTICATED" | "AUTH_FAILED" | "AUTH_TIMEOUT" | "AUTH_RATE_LIMITED" | "FORBIDDEN" | "STEP_UP_REQUIRED" | "RATE_LIMITED" | "PROTOCOL_VERSION_MISMATCH" | "SESSION_NOT_FOUND" | "SESSION_ARCHIVED" | "INVALID_STATE" | "TURN_IN_PROGRESS" | "NO_ACTIVE_TURN" | "QUESTION_NOT_FOUND" | "FILE_NOT_FOUND" | "ITERATION_NOT_FOUND" | "PATH_OUTSIDE_WORKSPACE" | "FILE_TOO_LARGE" | "RANGE_NOT_SATISFIABLE" | "QUOTA_EXCEEDED" | "UNSUPPORTED_MEDIA_TYPE" | "OBJECTS_UNAVAILABLE" | "QUEUE_FULL" | "TURN_NOT_QUEUED" | "TURN_STOPPED" | "TURN_TIMED_OUT" | "OUTPUT_INVALID" | "AGENT_NOT_FOUND" | "AGENT_UNAVAILABLE" | "AGENT_FAILED" | "UPSTREAM_TIMEOUT" | "GATEWAY_RESTARTED" | "INSUFFICIENT_CREDITS" | "BUDGET_EXCEEDED" | "ROOM_NOT_FOUND" | "ROOM_EXISTS" | "ROOM_FULL" | "JOIN_DENIED" | "EVENT_NOT_ALLOWED" | "VALIDATION_FAILED" | "MEMBER_NOT_FOUND" | "LAST_OWNER" | "TENANT_SUSPENDED" | "TENANT_ARCHIVED" | "NOT_FOUND" | "CONFLICT" | "VERSION_CONFLICT" | "PRECONDITION_FAILED" | "INTEGRATION_NOT_CONNECTED" | "INTEGRATION_REFUSED" | "INTEGRATION_UNAVAILABLE" | "CONFIG_UNAVAILABLE" | "COMPACTED" | "SLOW_CONSUMER" | "SHUTTING_DOWN" | "OWNER_UNAVAILABLE" | "OUTCOME_UNKNOWN" | "INTERNAL";
+export type ErrorCode = "INVALID_JSON" | "INVALID_MESSAGE" | "INVALID_REQUEST" | "METHOD_NOT_FOUND" | "METHOD_NOT_ALLOWED" | "REQUEST_CANCELLED" | "MESSAGE_TOO_LARGE" | "UNAUTHENTICATED" | "AUTH_FAILED" | "AUTH_TIMEOUT" | "AUTH_RATE_LIMITED" | "FORBIDDEN" | "STEP_UP_REQUIRED" | "RATE_LIMITED" | "PROTOCOL_VERSION_MISMATCH" | "SESSION_NOT_FOUND" | "SESSION_ARCHIVED" | "INVALID_STATE" | "TURN_IN_PROGRESS" | "NO_ACTIVE_TURN" | "QUESTION_NOT_FOUND" | "FILE_NOT_FOUND" | "ITERATION_NOT_FOUND" | "PATH_OUTSIDE_WORKSPACE" | "FILE_TOO_LARGE" | "RANGE_NOT_SATISFIABLE" | "QUOTA_EXCEEDED" | "UNSUPPORTED_MEDIA_TYPE" | "OBJECTS_UNAVAILABLE" | "QUEUE_FULL" | "TURN_NOT_QUEUED" | "TURN_STOPPED" | "TURN_TIMED_OUT" | "OUTPUT_INVALID" | "AGENT_NOT_FOUND" | "AGENT_UNAVAILABLE" | "AGENT_FAILED" | "UPSTREAM_TIMEOUT" | "GATEWAY_RESTARTED" | "INSUFFICIENT_CREDITS" | "BUDGET_EXCEEDED" | "ROOM_NOT_FOUND" | "ROOM_EXISTS" | "ROOM_FULL" | "JOIN_DENIED" | "EVENT_NOT_ALLOWED" | "VALIDATION_FAILED" | "MEMBER_NOT_FOUND" | "LAST_OWNER" | "TENANT_SUSPENDED" | "TENANT_ARCHIVED" | "NOT_FOUND" | "CONFLICT" | "VERSION_CONFLICT" | "PRECONDITION_FAILED" | "INTEGRATION_NOT_CONNECTED" | "INTEGRATION_REFUSED" | "INTEGRATION_UNAVAILABLE" | "CONFIG_UNAVAILABLE" | "COMPACTED" | "SLOW_CONSUMER" | "SHUTTING_DOWN" | "OWNER_UNAVAILABLE" | "OUTCOME_UNKNOWN" | "INTERNAL";
 
 /** An invalid field of a message or request. */
 export interface ErrorDetail {
@@ -6247,7 +6244,7 @@ export interface NewApiKey {
   /** Addresses from which the key can be used. Everywhere by default. */
   allowedAddresses?: AddressRange[];
   /** Time at which the key expires. By default it does not expire. */
-  expiresAt?: Instant;
+  expiresAt?: Rfc3339Time;
 }
 
 /** Agent and settings of an attempt to start. */
@@ -8571,6 +8568,12 @@ export interface RewindSession {
    */
   confirm?: boolean;
 }
+
+/**
+ * Time in any form of RFC 3339, for example `2026-01-31T12:00:00Z` or `2026-01-31T13:00:00.123456+01:00`. Digits beyond milliseconds are
+ * dropped.
+ */
+export type Rfc3339Time = string;
 
 /** Role of a member in a tenant. */
 export type Role = "owner" | "admin" | "billing_admin" | "member" | "viewer";

@@ -5,7 +5,6 @@ import type { Catalogues } from "../../../agents/catalogue.ts";
 import { checkUnused } from "../../../core/modules/dependents.ts";
 import type { Dependent, ModuleContext } from "../../../core/modules/module.ts";
 import type { Call } from "../../../core/request/call.ts";
-import { checkSettingFields } from "../../../core/request/known-fields.ts";
 import type { Membership } from "../../../core/request/membership.ts";
 import { checkPreconditions, created, found, isWriteConflict, retryOnConflict, versioned } from "../../../core/request/resource.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
@@ -51,7 +50,6 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     const places = projectPlaces(membership);
     const at = isoTime(this.#options.now());
     const { name, description, metadata = {}, agentType, settings } = body;
-    checkSettingFields(settings);
     if (agentType !== undefined) (await this.#options.catalogues.of(membership.tenantId, agentType)).check(agentType);
     await this.#admitMode(membership, settings, undefined);
     const source = (await chosenSource(body, (repository) => this.#options.repositories.expandForProject(repository, call))) ?? undefined;
@@ -78,7 +76,6 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     const tenant = await this.#tenant(membership);
     const places = projectPlaces(membership);
     const { name, description, metadata, agentType, settings } = body;
-    checkSettingFields(settings);
     if (agentType != null) (await this.#options.catalogues.of(membership.tenantId, agentType)).check(agentType);
     return retryOnConflict(async () => {
       const before = await this.#find(membership, id);

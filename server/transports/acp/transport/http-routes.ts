@@ -12,7 +12,6 @@ import { sendProblemDetails } from "../../http/send-problem.ts";
 import { type AcpHttpBinding, CONNECTION_HEADER } from "./http-binding.ts";
 
 const JSON_TYPE = "application/json";
-const METHODS = "DELETE, GET, POST";
 
 /** A method of the binding that may have to ask another gateway. */
 type Awaitable<Method extends (...args: never[]) => unknown> = (
@@ -74,11 +73,6 @@ export function addAcp(app: FastifyInstance, { binding, reject, metrics }: AcpRo
     acp.delete(SOCKETS.acp, async (request, reply) => {
       await binding.delete(request.headers, callerOf(request));
       return reply.code(202).send();
-    });
-    acp.route({
-      method: ["HEAD", "PATCH", "PUT"],
-      url: SOCKETS.acp,
-      handler: async (request, reply) => rejectAs(405, `Use one of ${METHODS}.`, request, reply.header("allow", METHODS)),
     });
   });
 }

@@ -2,7 +2,7 @@ import { _, type Ajv, type Code, type KeywordCxt, Name, str, stringify } from "a
 import { and, getProperty } from "ajv/dist/compile/codegen/index.js";
 
 /** Functions in `runtime/validation.ts` that generated validators call. */
-export const HELPERS = ["codePoints", "isNumeral", "jsonBytes", "utf8Bytes", "isLong", "fillIn", "lowerUuid"] as const;
+export const HELPERS = ["codePoints", "isNumeral", "jsonBytes", "utf8Bytes", "isLong", "fillIn", "lowerUuid", "normalizeTime"] as const;
 
 /** Adds the keywords of the spec that JSON Schema does not have, and faster versions of some that it has. */
 export function addKeywords(ajv: Ajv): void {
@@ -10,6 +10,7 @@ export function addKeywords(ajv: Ajv): void {
   addLongKeyword(ajv);
   addDefaultsKeyword(ajv);
   addFormatKeyword(ajv);
+  addTimeKeyword(ajv);
   ajv.addKeyword(jsonSizeKeyword((context) => _`${imported(context, "jsonBytes")}(${context.data}) > ${context.schemaCode}`));
   // A parameter that is given once arrives as a text, not as a list.
   ajv.addKeyword({
@@ -46,6 +47,19 @@ function addFormatKeyword(ajv: Ajv): void {
       const { gen, data, schema, it } = context;
       if (schema !== "uuid") return;
       gen.if(_`typeof ${data} === "string"`, _`${imported(context, "lowerUuid")}(${data}, ${it.parentData}, ${it.parentDataProperty})`);
+    },
+  });
+}
+
+/** Checks a time, and converts it to UTC with milliseconds, so that handlers can compare and store it as text. */
+function addTimeKeyword(ajv: Ajv): void {
+  ajv.addKeyword({
+    keyword: "x-time",
+    type: "string",
+    error: { message: "must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z" },
+    code: (context) => {
+      const { data, it } = context;
+      context.fail(_`!${imported(context, "normalizeTime")}(${data}, ${it.parentData}, ${it.parentDataProperty})`);
     },
   });
 }

@@ -15,6 +15,8 @@ interface Options {
   discriminate: boolean;
   /** Accepts `bigint` for 64-bit integers, and rejects numbers that may have been rounded. */
   long: boolean;
+  /** Checks and normalizes texts with the format `date-time`. */
+  times: boolean;
 }
 
 /** Converts schemas of a protocol for Ajv. */
@@ -48,6 +50,10 @@ export class ValidatorSchemas {
   }
 
   #converted({ description: _, ...schema }: JsonSchema, definitions: string): AjvSchema {
+    if (this.#options.times && schema.format === "date-time") {
+      const { pattern: _pattern, format: _format, ...rest } = schema;
+      return { ...rest, "x-time": true };
+    }
     const union = this.#tagged(schema);
     if (union !== undefined) return this.#converted(union, definitions);
     if (definitions === DEFINITIONS && this.#isDefaulting(schema)) return this.#selecting(schema);

@@ -30,13 +30,15 @@ export interface ValidatorOptions {
   discriminate?: boolean;
   /** Compiles patterns in Unicode mode. Some require it, but it is slower. */
   unicode?: boolean;
+  /** Checks the format `date-time` instead of its pattern, and converts such texts to UTC with milliseconds. */
+  times?: boolean;
 }
 
 /** Emits a module of standalone validators, which need no compilation when loaded. */
 export function emitValidators(
   protocol: Definitions,
   schemas: NamedSchemas,
-  { coerce = false, discriminate = false, unicode = false }: ValidatorOptions = {},
+  { coerce = false, discriminate = false, unicode = false, times = false }: ValidatorOptions = {},
 ): string {
   const ajv = new Ajv({
     code: { source: true, esm: true, lines: true },
@@ -53,7 +55,7 @@ export function emitValidators(
   });
   addKeywords(ajv);
   if (discriminate) addStoreKeywords(ajv, unicode);
-  const converter = new ValidatorSchemas(protocol, { discriminate, long: !coerce });
+  const converter = new ValidatorSchemas(protocol, { discriminate, long: !coerce, times });
   const used = schemaReferences(protocol, Object.values(schemas).flatMap(directReferences));
   const labels = new Map<unknown, string>();
   for (const [$id, kind, $defs] of [

@@ -7,7 +7,6 @@ from collections.abc import (
     Mapping,
     Sequence,
 )
-from datetime import datetime
 from typing import (
     Any,
     Literal,
@@ -30,7 +29,6 @@ from ..._requester import (
     Request,
     ServerSentEvent,
     Versioned,
-    Wait,
 )
 from ...sync.requester import SyncRequester
 from .types import (
@@ -189,7 +187,6 @@ from .types import (
     InboxEntry,
     InboxItemId,
     InboxPage,
-    Instant,
     Integration,
     IntegrationName,
     IntegrationPage,
@@ -303,6 +300,7 @@ from .types import (
     ReviewPage,
     ReviewerName,
     RewindPreview,
+    Rfc3339Time,
     RoleDefinition,
     RoleDefinitionPage,
     RoleName,
@@ -442,8 +440,8 @@ class SyncAuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant | datetime] = None,
-        to: Optional[Instant | datetime] = None,
+        from_: Optional[Rfc3339Time] = None,
+        to: Optional[Rfc3339Time] = None,
         search: Optional[str] = None,
         order: Optional[EntryOrder] = None,
         diff: Optional[bool] = None,
@@ -498,8 +496,8 @@ class SyncAuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant | datetime] = None,
-        to: Optional[Instant | datetime] = None,
+        from_: Optional[Rfc3339Time] = None,
+        to: Optional[Rfc3339Time] = None,
         search: Optional[str] = None,
         order: Optional[EntryOrder] = None,
         diff: Optional[bool] = None,
@@ -531,8 +529,8 @@ class SyncAuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant | datetime] = None,
-        to: Optional[Instant | datetime] = None,
+        from_: Optional[Rfc3339Time] = None,
+        to: Optional[Rfc3339Time] = None,
         search: Optional[str] = None,
         order: Optional[EntryOrder] = None,
         diff: Optional[bool] = None,
@@ -570,8 +568,8 @@ class SyncAuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant | datetime] = None,
-        to: Optional[Instant | datetime] = None,
+        from_: Optional[Rfc3339Time] = None,
+        to: Optional[Rfc3339Time] = None,
         search: Optional[str] = None,
         format: Optional[Literal["jsonl", "csv"]] = None,
     ) -> Generator[bytes, None, None]:
@@ -621,8 +619,8 @@ class SyncJournalOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant | datetime] = None,
-        to: Optional[Instant | datetime] = None,
+        from_: Optional[Rfc3339Time] = None,
+        to: Optional[Rfc3339Time] = None,
         order: Optional[EntryOrder] = None,
     ) -> JournalPage:
         """Returns the entries of the tenant's journal, or streams them. Callers without `audit:read` receive only entries about sessions. A page
@@ -683,8 +681,8 @@ class SyncJournalOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant | datetime] = None,
-        to: Optional[Instant | datetime] = None,
+        from_: Optional[Rfc3339Time] = None,
+        to: Optional[Rfc3339Time] = None,
         order: Optional[EntryOrder] = None,
     ) -> Generator[JournalEntry, None, None]:
         """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
@@ -712,8 +710,8 @@ class SyncJournalOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Instant | datetime] = None,
-        to: Optional[Instant | datetime] = None,
+        from_: Optional[Rfc3339Time] = None,
+        to: Optional[Rfc3339Time] = None,
         order: Optional[EntryOrder] = None,
         last_event_id: Optional[JournalPosition] = None,
     ) -> Generator[ServerSentEvent[JournalStreamEvent], None, None]:
@@ -840,7 +838,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - agent_type: Agent type to run, as listed by `GET /api/v1/agents`. Required unless the project has a default.
         - name: Display name of the session. A session without one is named after the first line of its first prompt.
         - visibility: Audience of the session. By default the tenant's setting `sessions.defaultVisibility`, or else `tenant`.
@@ -922,7 +920,6 @@ class SyncSessionsOperations:
         session_id: SessionId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
         name: Optional[SessionName] = None,
         visibility: Optional[SessionVisibility] = None,
         project_id: Union[Optional[ProjectId], Unset] = UNSET,
@@ -936,9 +933,6 @@ class SyncSessionsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: New name of the session.
         - visibility: New audience. Requires `session:manage` for a session of another user. People who cannot see the session any longer receive
           `session_deleted`. `private` fails with `INVALID_STATE` if a shared thread in Slack or Linear shows the session. The attempts of
@@ -957,10 +951,8 @@ class SyncSessionsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
-            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -982,7 +974,6 @@ class SyncSessionsOperations:
         session_id: SessionId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a session with its log, workspace and configuration. A running turn is stopped. For its creator, `session:delete_own` suffices.
 
@@ -992,9 +983,6 @@ class SyncSessionsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -1007,11 +995,9 @@ class SyncSessionsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -1030,7 +1016,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -1063,7 +1049,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -1160,7 +1146,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - text: Text of the prompt.
         - written_by: Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such.
         - client_turn_id: Turn ID chosen by the client. A turn that is sent again with the same ID is not run again.
@@ -1216,7 +1202,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -1252,7 +1238,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - content: Text of the guidance.
         """
         request = Request(
@@ -1296,7 +1282,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - request_id: The question or permission request to answer.
         - answers: Answers to a question, by the names of its fields.
         - option_id: The chosen option. Required for a permission request, unless it is dismissed.
@@ -1350,7 +1336,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - turn_id: First turn to rewind.
         - confirm: Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a
           rewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.
@@ -1400,7 +1386,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - path: Path of the file, relative to the workspace.
         - iteration: Number of the version, as listed by `GET /api/v1/sessions/{sessionId}/files/history`.
         """
@@ -1583,7 +1569,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - seq: Sequence number of the last event to copy. By default, the whole log is copied. Among several turns from one run of the agent's
           terminal interface, the copy continues to the end of the last one.
         - name: Name of the new session. By default that of the original session.
@@ -1710,32 +1696,15 @@ class SyncPreparedSessionOperations:
         )
         self._requester.request(request)
 
-    def discard(
-        self,
-        *,
-        idempotency_key: Optional[str] = None,
-    ) -> None:
+    def discard(self) -> None:
         """Discards the caller's prepared session before it expires. Also succeeds if there is none.
 
         `DELETE /api/v1/prepared-session`. Requires `session:create`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
             "/api/v1/prepared-session",
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -1809,7 +1778,7 @@ class SyncTurnsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - prefer: `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with status 202 if the work has not ended. Repeat the request
           with the same `Idempotency-Key` to wait again; the SDKs do so unless you set this header. Other preferences have no effect.
         - text: Text of the prompt.
@@ -2310,7 +2279,6 @@ class SyncSessionInvitationsOperations:
         *,
         session_id: SessionId,
         user_id: UserId,
-        idempotency_key: Optional[str] = None,
     ) -> Versioned[Session]:
         """Invites a member of the tenant to a session. While it is private, they can do in it what their role permits. Has no effect if they are
         invited already. Requires `session:manage` for a session of another user. Fails with `CONFLICT` if `members` is full. The member
@@ -2321,9 +2289,6 @@ class SyncSessionInvitationsOperations:
         Arguments:
 
         - user_id: ID or email address of the member.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "PUT",
@@ -2332,13 +2297,6 @@ class SyncSessionInvitationsOperations:
                 "sessionId": session_id,
                 "userId": user_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
-            takes_key=True,
         )
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -2348,7 +2306,6 @@ class SyncSessionInvitationsOperations:
         *,
         session_id: SessionId,
         user_id: UserId,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a user from the `members` of a session. In a private session, their connections receive `session_deleted`, and their streams,
         terminals and previews end. Everybody can remove themselves; removing others requires the same permissions as inviting them.
@@ -2358,9 +2315,6 @@ class SyncSessionInvitationsOperations:
         Arguments:
 
         - user_id: ID or email address of the member.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -2369,14 +2323,7 @@ class SyncSessionInvitationsOperations:
                 "sessionId": session_id,
                 "userId": user_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -2437,7 +2384,6 @@ class SyncPrivateSessionsOperations:
         self,
         *,
         private_session_id: SessionId,
-        idempotency_key: Optional[str] = None,
     ) -> Versioned[Session]:
         """Opens a private session of another user. Adds the caller to its `members`, where its creator sees them, and records `session.opened` in
         the audit log. Has no effect if the caller can see the session already. For an attempt of a comparison,
@@ -2448,9 +2394,6 @@ class SyncPrivateSessionsOperations:
         Arguments:
 
         - private_session_id: ID of the session.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -2458,13 +2401,6 @@ class SyncPrivateSessionsOperations:
             path_parameters={
                 "privateSessionId": private_session_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
-            takes_key=True,
         )
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -2499,7 +2435,6 @@ class SyncSessionQueueOperations:
         *,
         session_id: SessionId,
         turn_id: TurnId,
-        idempotency_key: Optional[str] = None,
         text: Optional[Prompt] = None,
         position: Optional[int] = None,
     ) -> TurnReceipt:
@@ -2509,9 +2444,6 @@ class SyncSessionQueueOperations:
 
         Arguments:
 
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - text: New prompt.
         - position: New position in the queue, starting at 1. A position beyond the end moves the turn to the end.
         """
@@ -2522,13 +2454,6 @@ class SyncSessionQueueOperations:
                 "sessionId": session_id,
                 "turnId": turn_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
-            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -2546,17 +2471,10 @@ class SyncSessionQueueOperations:
         *,
         session_id: SessionId,
         turn_id: TurnId,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Withdraws a queued turn, and releases its credits. Fails with `TURN_NOT_QUEUED` if it has started in the meantime.
 
         `DELETE /api/v1/sessions/{sessionId}/queue/{turnId}`. Requires `session:write`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -2565,14 +2483,7 @@ class SyncSessionQueueOperations:
                 "sessionId": session_id,
                 "turnId": turn_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -2585,7 +2496,6 @@ class SyncSessionPausesOperations:
         self,
         *,
         session_id: SessionId,
-        idempotency_key: Optional[str] = None,
         agent_type: Optional[AgentType] = None,
     ) -> None:
         """Continues a paused session now: first the interrupted work, then the queued turns. Fails with `INVALID_STATE` if the session is not
@@ -2595,9 +2505,6 @@ class SyncSessionPausesOperations:
 
         Arguments:
 
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - agent_type: Agent that takes over the files, with excerpts of the conversation as its summary. By default the agent stays.
         """
         request = Request(
@@ -2606,14 +2513,7 @@ class SyncSessionPausesOperations:
             path_parameters={
                 "sessionId": session_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -2627,18 +2527,11 @@ class SyncSessionPausesOperations:
         self,
         *,
         session_id: SessionId,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Ends a pause without continuing: withdraws the interrupted work and all queued turns. Fails with `INVALID_STATE` if the session is not
         paused.
 
         `POST /api/v1/sessions/{sessionId}/pause/stop`. Requires `session:write`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -2646,14 +2539,7 @@ class SyncSessionPausesOperations:
             path_parameters={
                 "sessionId": session_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -2667,7 +2553,6 @@ class SyncLimitChoicesOperations:
         *,
         agent_type: AgentType,
         action: Literal["wait", "ask", "switch"],
-        idempotency_key: Optional[str] = None,
         to: Optional[AgentType] = None,
     ) -> LimitChoice:
         """Sets the caller's standing choice for a usage limit of an agent. It applies to their turns, except in the sessions of automations,
@@ -2677,9 +2562,6 @@ class SyncLimitChoicesOperations:
 
         Arguments:
 
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - action: `wait`: continue when the limit resets. `ask`: continue only on request. `switch`: let another agent take over.
         - to: The agent that takes over. Required with `switch`, and not permitted otherwise.
         """
@@ -2689,13 +2571,6 @@ class SyncLimitChoicesOperations:
             path_parameters={
                 "agentType": agent_type,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
-            takes_key=True,
             body=gathered(
                 {
                     "action": action,
@@ -2738,7 +2613,6 @@ class SyncSessionSettingsOperations:
         self,
         *,
         session_id: SessionId,
-        idempotency_key: Optional[str] = None,
         mode_id: Optional[str] = None,
         options: Optional[Mapping[str, Union[OptionValue, bool]]] = None,
         reset: Optional[bool] = None,
@@ -2750,9 +2624,6 @@ class SyncSessionSettingsOperations:
 
         Arguments:
 
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - mode_id: ID of the new mode.
         - options: New values of options, by option ID.
         - reset: True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are
@@ -2764,13 +2635,6 @@ class SyncSessionSettingsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
-            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -2815,7 +2679,6 @@ class SyncSessionValuesOperations:
         values: Mapping[str, Any],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> Versioned[SessionValueSet]:
         """Sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. `If-Match` works as it
         does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
@@ -2839,9 +2702,6 @@ class SyncSessionValuesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - values: Values of any JSON type. Each key is a `ConfigKey`, and the limit `configPatchKeys` applies to a request. In a request, null deletes a
           key, and omitted keys stay unchanged.
         """
@@ -2856,10 +2716,8 @@ class SyncSessionValuesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
-            takes_key=True,
             body={
                 "values": values,
             },
@@ -3272,7 +3130,7 @@ class SyncSessionConversationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - summary: Summary that the agent receives in place of the earlier turns. By default it receives nothing of them.
         - agent_type: Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
           session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
@@ -3325,7 +3183,7 @@ class SyncSessionConversationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -3447,7 +3305,7 @@ class SyncSessionProcessesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - command: Command for the shell, on one line. By default the shell is interactive.
         - is_agent: Opens the terminal interface of the session's agent with its conversation, in place of `command`, or returns the one that is running.
           Until it ends, turns fail with `INVALID_STATE`, and changes such as a rewind with `TURN_IN_PROGRESS`. The session then gets its turns.
@@ -3495,17 +3353,10 @@ class SyncSessionProcessesOperations:
         *,
         session_id: SessionId,
         process_id: ProcessId,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Ends a process as if its terminal were closed, and removes it from the list. For the agent, it responds once the session has the turns.
 
         `DELETE /api/v1/sessions/{sessionId}/processes/{processId}`. Requires `session:write`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -3514,14 +3365,7 @@ class SyncSessionProcessesOperations:
                 "sessionId": session_id,
                 "processId": process_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -3611,7 +3455,7 @@ class SyncRepositoriesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - kind: See `RepositoryKind`.
         - location: Absolute path of a folder on the gateway's machine, or URL of the repository without a user name and password.
         - name: Display name. By default the last part of `location`.
@@ -3684,43 +3528,12 @@ class SyncRepositoriesOperations:
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
-    def wait(
-        self,
-        *,
-        repository_id: RepositoryId,
-        until_final: bool = False,
-        timeout: float | None = None,
-    ) -> Versioned[Repository]:
-        """Repeats `GET /api/v1/repositories/{repositoryId}` until the work has ended, and returns it.
-
-        The work has ended if `state` is `ready` or `failed`.
-
-        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
-        """
-        request = Request(
-            "GET",
-            "/api/v1/repositories/{repositoryId}",
-            path_parameters={
-                "repositoryId": repository_id,
-            },
-        )
-        wait = Wait(
-            "state",
-            ["ready", "failed"],
-            [],
-            until_final,
-            timeout,
-        )
-        answer = self._requester.wait(request, wait)
-        return Versioned(answer.body, answer.etag, answer.is_replayed)
-
     def update(
         self,
         *,
         repository_id: RepositoryId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
         name: Optional[RepositoryTitle] = None,
         location: Optional[str] = None,
         credential: Union[Optional[CredentialName], Unset] = UNSET,
@@ -3750,9 +3563,6 @@ class SyncRepositoriesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: New display name.
         - location: New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
           deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
@@ -3800,10 +3610,8 @@ class SyncRepositoriesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
-            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -3840,7 +3648,6 @@ class SyncRepositoriesOperations:
         repository_id: RepositoryId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
         or deliver. While projects or automations use it, the request fails with `CONFLICT`, which names them.
@@ -3853,9 +3660,6 @@ class SyncRepositoriesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -3868,11 +3672,9 @@ class SyncRepositoriesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -4100,18 +3902,11 @@ class SyncRepositorySetupsOperations:
         self,
         *,
         repository_id: RepositoryId,
-        idempotency_key: Optional[str] = None,
     ) -> SetupFile:
         """Returns the saved settings as `diminuendo.json`, and writes that file into a folder. It is not committed. Fails with `CONFLICT` if the
         present file is invalid, or has settings that nobody has reviewed.
 
         `POST /api/v1/repositories/{repositoryId}/setup/file`. Requires `integration:manage`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -4119,13 +3914,6 @@ class SyncRepositorySetupsOperations:
             path_parameters={
                 "repositoryId": repository_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
-            takes_key=True,
         )
         answer = self._requester.request(request)
         body: SetupFile = answer.body
@@ -4188,7 +3976,6 @@ class SyncPermissionRulesOperations:
         self,
         *,
         rule_id: Uuid,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Withdraws a permission rule of the caller. It ends at once, also in running turns.
 
@@ -4197,9 +3984,6 @@ class SyncPermissionRulesOperations:
         Arguments:
 
         - rule_id: ID of the rule.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4207,14 +3991,7 @@ class SyncPermissionRulesOperations:
             path_parameters={
                 "ruleId": rule_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -4260,19 +4037,12 @@ class SyncSessionHostGrantsOperations:
         session_id: SessionId,
         host: HostAndPort,
         scope: HostGrantScope,
-        idempotency_key: Optional[str] = None,
     ) -> HostGrant:
         """Permits a host for the session or its repository, also for running programs. The scope `repository` also needs `integration:manage`.
         Fails with `FORBIDDEN` for an API key, because an agent may hold one, and with `CONFLICT` if the grant exists. Fails with
         `INVALID_STATE` if the operator or the restrictions of the session exclude the host, if there is no repository, and beyond `hostGrants`.
 
         `POST /api/v1/sessions/{sessionId}/host-grants`. Requires `session:write` and `host:grant`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -4280,14 +4050,7 @@ class SyncSessionHostGrantsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[201],
-            takes_key=True,
             body={
                 "host": host,
                 "scope": scope,
@@ -4302,7 +4065,6 @@ class SyncSessionHostGrantsOperations:
         *,
         session_id: SessionId,
         grant_id: Uuid,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes a host grant with the scope `session`. New connections fail at once, and open ones are closed.
 
@@ -4311,9 +4073,6 @@ class SyncSessionHostGrantsOperations:
         Arguments:
 
         - grant_id: ID of the grant.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4322,14 +4081,7 @@ class SyncSessionHostGrantsOperations:
                 "sessionId": session_id,
                 "grantId": grant_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -4390,7 +4142,6 @@ class SyncHostGrantsOperations:
         self,
         *,
         grant_id: Uuid,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes a host grant of a repository. New connections fail at once, and open ones are closed.
 
@@ -4399,9 +4150,6 @@ class SyncHostGrantsOperations:
         Arguments:
 
         - grant_id: ID of the grant.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4409,14 +4157,7 @@ class SyncHostGrantsOperations:
             path_parameters={
                 "grantId": grant_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -4628,7 +4369,7 @@ class SyncSessionCommitsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - message: Message of the commit.
         - tree: Tree of the working files that was reviewed: `to` of the changes.
         - paths: Files with uncommitted changes to commit. By default all but the `personal` ones. A renamed file needs both of its paths.
@@ -4704,7 +4445,7 @@ class SyncSessionCommitsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - commit: A commit of the session. For `apply` it can also be a checkpoint.
         - how: Way of the delivery.
         - replaces: For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it.
@@ -4771,7 +4512,7 @@ class SyncSessionDraftsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - plain: If true, no agent is asked, and the response comes at once: with an earlier draft of the same state, or else with plain texts.
         - paths: Files with uncommitted changes that the commit will have. By default all but the `personal` ones that the session has not edited.
         """
@@ -4865,7 +4606,7 @@ class SyncSessionBranchOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - action: `continue` and `abort` end the unfinished operation. They fail with `INVALID_MESSAGE` together with `from` or `method`. Aborting an
           update drops later edits only in the files that had conflicts, and fails if others are in the way.
         - from_: The comparison of the branch's state whose commits the session gets. By default `base`.
@@ -4928,7 +4669,7 @@ class SyncSessionDiscardsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - from_: Tree before the changes: `from` of a review.
         - to: Tree with the changes: `to` of that review.
         - path: Path of the file.
@@ -4986,7 +4727,7 @@ class SyncSessionDiscardsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - overwrite: If true, later edits of the file that are in the way are discarded first. That is a further discard, which can be undone.
         """
         request = Request(
@@ -5079,7 +4820,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - commit: A commit of the session.
         - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
         - skip_hooks: If true, no hook runs.
@@ -5169,7 +4910,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - commit: A commit of the session.
         - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
         - skip_hooks: If true, no hook runs.
@@ -5248,7 +4989,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - ids: Threads and checks to send, whatever their status. By default those that are `new`.
         """
         request = Request(
@@ -5300,7 +5041,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - commit: The commit that the caller has reviewed, which must be the newest of the pull request.
         - method: One of `merge.methods` of the pull request; by default the first.
         - auto: If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
@@ -5339,18 +5080,11 @@ class SyncSessionPullRequestsOperations:
         self,
         *,
         session_id: SessionId,
-        idempotency_key: Optional[str] = None,
     ) -> SessionPullRequest:
         """Turns off the automatic merge of the session's pull request at its server. Succeeds without a change if it is off. Fails with
         `INVALID_STATE` if the pull request is not open.
 
         `DELETE /api/v1/sessions/{sessionId}/pull-request/auto-merge`. Requires `session:write` and `credential:manage`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -5358,13 +5092,6 @@ class SyncSessionPullRequestsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
-            takes_key=True,
         )
         answer = self._requester.request(request)
         body: SessionPullRequest = answer.body
@@ -5389,7 +5116,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - body: Text in Markdown. A reply to a comment on the whole pull request may become a separate comment.
         - resolve: If true, also resolves the thread, which must have `canResolve`.
         """
@@ -5439,7 +5166,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - reviewers: People and teams to ask. Somebody who has reviewed already is asked again.
         """
         request = Request(
@@ -5480,7 +5207,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - names: Names of the checks. By default all that have `canRerun`.
         """
         request = Request(
@@ -5512,19 +5239,12 @@ class SyncSessionPullRequestsOperations:
         self,
         *,
         session_id: SessionId,
-        idempotency_key: Optional[str] = None,
     ) -> SessionPullRequest:
         """Deletes the branch of the session's merged pull request at its server. Succeeds without a change if it is deleted already. Fails with
         `INVALID_STATE` if the pull request is not merged or the branch is not the session's, and with `CONFLICT` if the branch has newer commits
         or another open pull request.
 
         `DELETE /api/v1/sessions/{sessionId}/pull-request/branch`. Requires `session:write`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -5532,13 +5252,6 @@ class SyncSessionPullRequestsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
-            takes_key=True,
         )
         answer = self._requester.request(request)
         body: SessionPullRequest = answer.body
@@ -5554,7 +5267,6 @@ class SyncSessionBranchNamesOperations:
         *,
         session_id: SessionId,
         name: GitReference,
-        idempotency_key: Optional[str] = None,
     ) -> BranchName:
         """Renames the session's branch, in its clone and in `source.branch`. What was pushed or delivered before keeps its name, and pushes go to
         the branch of an open pull request until that is merged or closed. Fails with `INVALID_STATE` if the session has no `source`,
@@ -5570,9 +5282,6 @@ class SyncSessionBranchNamesOperations:
 
         Arguments:
 
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: Name under which the session's work is pushed, proposed and delivered.
         """
         request = Request(
@@ -5581,13 +5290,6 @@ class SyncSessionBranchNamesOperations:
             path_parameters={
                 "sessionId": session_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
-            takes_key=True,
             body={
                 "name": name,
             },
@@ -5624,7 +5326,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - text: Text of the prompt.
         - attachments: Files sent with the text.
         - seq: Sequence number of the last event that the attempts begin with. By default, they begin with the whole log.
@@ -5678,7 +5380,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - session_id: Session that the attempts would be forked from.
         - repository_id: Repository of a new task. With `sessionId`, any other than that of the session fails with `NOT_FOUND`.
         - project_id: Project of a new task.
@@ -5784,37 +5486,6 @@ class SyncComparisonsOperations:
             },
         )
         answer = self._requester.request(request)
-        return Versioned(answer.body, answer.etag, answer.is_replayed)
-
-    def wait(
-        self,
-        *,
-        comparison_id: ComparisonId,
-        until_final: bool = False,
-        timeout: float | None = None,
-    ) -> Versioned[Comparison]:
-        """Repeats `GET /api/v1/comparisons/{comparisonId}` until the work has ended, and returns it.
-
-        The work has ended if `state` is `ready`, `stopped` or `kept`.
-        A wait also ends for a person, if `needsPerson` is true.
-
-        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
-        """
-        request = Request(
-            "GET",
-            "/api/v1/comparisons/{comparisonId}",
-            path_parameters={
-                "comparisonId": comparison_id,
-            },
-        )
-        wait = Wait(
-            "state",
-            ["ready", "stopped", "kept"],
-            [],
-            until_final,
-            timeout,
-        )
-        answer = self._requester.wait(request, wait)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
     def read_run(
@@ -5964,7 +5635,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - session_id: Session of the attempt.
         """
         request = Request(
@@ -6002,7 +5673,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6038,7 +5709,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - session_id: Session of the attempt.
         """
         request = Request(
@@ -6077,7 +5748,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6123,7 +5794,7 @@ class SyncReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - agent_type: Agent that reviews. By default that of the repository's `autoReview`, else another one than the author if one is set up.
         - settings: Mode, model and other options of the reviewer, as in `NewSession`.
         - text: Further instructions for the reviewer, such as what to look at.
@@ -6270,39 +5941,6 @@ class SyncReviewsOperations:
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
-    def wait(
-        self,
-        *,
-        session_id: SessionId,
-        review_id: ReviewId,
-        until_final: bool = False,
-        timeout: float | None = None,
-    ) -> Versioned[Review]:
-        """Repeats `GET /api/v1/sessions/{sessionId}/reviews/{reviewId}` until the work has ended, and returns it.
-
-        The work has ended if `state` is `ready`, `stopped` or `failed`.
-        A wait also ends for a person, if `state` is `waiting` or `needsPerson` is true.
-
-        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
-        """
-        request = Request(
-            "GET",
-            "/api/v1/sessions/{sessionId}/reviews/{reviewId}",
-            path_parameters={
-                "sessionId": session_id,
-                "reviewId": review_id,
-            },
-        )
-        wait = Wait(
-            "state",
-            ["ready", "stopped", "failed"],
-            ["waiting"],
-            until_final,
-            timeout,
-        )
-        answer = self._requester.wait(request, wait)
-        return Versioned(answer.body, answer.etag, answer.is_replayed)
-
     def send(
         self,
         *,
@@ -6321,7 +5959,7 @@ class SyncReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - numbers: The findings. By default all reproduced ones that are neither dismissed nor fixed.
         - text: Text that precedes them in the prompt.
         """
@@ -6371,7 +6009,7 @@ class SyncReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - dismissed: False undoes a dismissal.
         """
         request = Request(
@@ -6417,7 +6055,7 @@ class SyncReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6453,7 +6091,7 @@ class SyncReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6494,7 +6132,7 @@ class SyncSessionTestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6531,37 +6169,6 @@ class SyncSessionTestsOperations:
             },
         )
         answer = self._requester.request(request)
-        body: SessionTestRun = answer.body
-        return body
-
-    def wait(
-        self,
-        *,
-        session_id: SessionId,
-        until_final: bool = False,
-        timeout: float | None = None,
-    ) -> SessionTestRun:
-        """Repeats `GET /api/v1/sessions/{sessionId}/tests` until the work has ended, and returns it.
-
-        The work has ended if `status` is `passed`, `failed`, `incompatible`, `timed_out`, `error` or `cancelled`.
-
-        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
-        """
-        request = Request(
-            "GET",
-            "/api/v1/sessions/{sessionId}/tests",
-            path_parameters={
-                "sessionId": session_id,
-            },
-        )
-        wait = Wait(
-            "status",
-            ["passed", "failed", "incompatible", "timed_out", "error", "cancelled"],
-            [],
-            until_final,
-            timeout,
-        )
-        answer = self._requester.wait(request, wait)
         body: SessionTestRun = answer.body
         return body
 
@@ -6622,7 +6229,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - tree: Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved.
         - confirm_unread: Tree of the working files, to confirm that the caller has read what is left of an earlier landing's repair. Without it, such a session
           fails with `CONFLICT` and a detail for `/body/confirmUnread`: `must be TO to approve the changes since FROM`. A diff or patch of the
@@ -6793,39 +6400,6 @@ class SyncLandingsOperations:
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
-    def wait(
-        self,
-        *,
-        session_id: SessionId,
-        landing_id: LandingId,
-        until_final: bool = False,
-        timeout: float | None = None,
-    ) -> Versioned[Landing]:
-        """Repeats `GET /api/v1/sessions/{sessionId}/landings/{landingId}` until the work has ended, and returns it.
-
-        The work has ended if `state` is `landed`, `ready` or `stopped`.
-        A wait also ends for a person, if `state` is `held` or `needsPerson` is true.
-
-        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
-        """
-        request = Request(
-            "GET",
-            "/api/v1/sessions/{sessionId}/landings/{landingId}",
-            path_parameters={
-                "sessionId": session_id,
-                "landingId": landing_id,
-            },
-        )
-        wait = Wait(
-            "state",
-            ["landed", "ready", "stopped"],
-            ["held"],
-            until_final,
-            timeout,
-        )
-        answer = self._requester.wait(request, wait)
-        return Versioned(answer.body, answer.etag, answer.is_replayed)
-
     def approve(
         self,
         *,
@@ -6847,7 +6421,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - tree: Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved.
         """
         request = Request(
@@ -6897,7 +6471,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - comment: Tells the agent what was wrong with the repair, or what to do instead.
         """
         request = Request(
@@ -6942,7 +6516,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - reviewer: Agent that reads it, and the new code of further repairs. By default the landing's reviewer, or else the default of `NewReview`.
         """
         request = Request(
@@ -6990,7 +6564,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -7030,7 +6604,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -7160,7 +6734,7 @@ class SyncFilesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - keep: Keep the files visible to others, even if their first use is in a private session.
         - draft: Hide the files from others until a prompt uses them, for example one in a private session. If none does, they are deleted after
           `unusedUploadTime`. Excludes `keep`.
@@ -7211,7 +6785,6 @@ class SyncFilesOperations:
         self,
         *,
         file_id: FileId,
-        idempotency_key: Optional[str] = None,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
         permanent: Optional[bool] = None,
@@ -7224,9 +6797,6 @@ class SyncFilesOperations:
 
         Arguments:
 
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - permanent: Remove the file at once and free its quota, also if it is deleted already. It cannot be restored.
@@ -7246,13 +6816,11 @@ class SyncFilesOperations:
             headers=gathered(
                 {},
                 {
-                    "idempotency-key": idempotency_key,
                     "if-match": if_match,
                     "if-none-match": if_none_match,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -7271,7 +6839,7 @@ class SyncFilesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -7480,7 +7048,7 @@ class SyncUploadsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
         - upload_length: Size of the file in bytes. Fails with `FILE_TOO_LARGE` above `uploadBytes`, or `importUploadBytes` for an import.
         - upload_metadata: Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),
@@ -7585,7 +7153,6 @@ class SyncUploadsOperations:
         *,
         upload_id: FileId,
         tus_resumable: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Discards an upload, and frees its quota. With `file:manage`, also that of another user. The file of a finished upload stays.
 
@@ -7594,9 +7161,6 @@ class SyncUploadsOperations:
         Arguments:
 
         - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7608,11 +7172,9 @@ class SyncUploadsOperations:
                 {},
                 {
                     "tus-resumable": tus_resumable,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -7862,7 +7424,6 @@ class SyncAgentsOperations:
         agent_type: AgentType,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its price is removed if the caller has `billing:write`, and
         otherwise applies to the next agent of that type. Its sessions stay readable, and their next turns fail with `AGENT_NOT_FOUND`.
@@ -7875,9 +7436,6 @@ class SyncAgentsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7890,11 +7448,9 @@ class SyncAgentsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -7909,7 +7465,7 @@ class SyncAgentSignInsOperations:
         agent_type: AgentType,
         method_id: Optional[str] = None,
     ) -> AgentSignIn:
-        """Starts a sign-in of an agent's program. Wait until it has a `url`, and then until it has ended. It fails after
+        """Starts a sign-in of an agent's program. Read the sign-in until it has a `url`, and then until it has ended. It fails after
         `agentSignInTimeout`, and if the agent has no sign-in. A running sign-in of the same agent on the same gateway is cancelled.
 
         `POST /api/v1/agent-sign-ins`.
@@ -7956,42 +7512,6 @@ class SyncAgentSignInsOperations:
             },
         )
         answer = self._requester.request(request)
-        body: AgentSignIn = answer.body
-        return body
-
-    def wait(
-        self,
-        *,
-        sign_in_id: Uuid,
-        until_final: bool = False,
-        timeout: float | None = None,
-    ) -> AgentSignIn:
-        """Repeats `GET /api/v1/agent-sign-ins/{signInId}` until the work has ended, and returns it.
-
-        The work has ended if `status` is `complete`, `failed` or `cancelled`.
-        A wait also ends for a person, if `status` is `waiting`.
-
-        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
-
-        Arguments:
-
-        - sign_in_id: ID of the sign-in.
-        """
-        request = Request(
-            "GET",
-            "/api/v1/agent-sign-ins/{signInId}",
-            path_parameters={
-                "signInId": sign_in_id,
-            },
-        )
-        wait = Wait(
-            "status",
-            ["complete", "failed", "cancelled"],
-            ["waiting"],
-            until_final,
-            timeout,
-        )
-        answer = self._requester.wait(request, wait)
         body: AgentSignIn = answer.body
         return body
 
@@ -8131,9 +7651,8 @@ class SyncAgentProgramsOperations:
         *,
         program_id: str,
         version: ProgramVersion,
-        idempotency_key: Optional[str] = None,
     ) -> ProgramInstallation:
-        """Starts to install a version of a program for all tenants. Responds before the installation has ended. Agents that start
+        """Starts to install a version of a program for all tenants. List the programs until its `installation` has ended. Agents that start
         afterwards run this version, until a release of the gateway tests a newer one. Running agents keep theirs. Fails with `CONFLICT`
         while the gateway installs another version, and if `usesOwnCommand` is true.
 
@@ -8142,9 +7661,6 @@ class SyncAgentProgramsOperations:
         Arguments:
 
         - program_id: The `id` of a listed program, for example `claude-code`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - version: Version of the program's package.
         """
         request = Request(
@@ -8153,78 +7669,12 @@ class SyncAgentProgramsOperations:
             path_parameters={
                 "programId": program_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[202],
-            takes_key=True,
             body={
                 "version": version,
             },
         )
         answer = self._requester.request(request)
-        body: ProgramInstallation = answer.body
-        return body
-
-    def read_installation(
-        self,
-        *,
-        program_id: str,
-    ) -> ProgramInstallation:
-        """Returns the last installation of a program. Fails with `NOT_FOUND` if no running gateway has begun one.
-
-        `GET /api/v1/agent-programs/{programId}/installation`. Requires `credential:manage`.
-
-        Arguments:
-
-        - program_id: The `id` of a listed program, for example `claude-code`.
-        """
-        request = Request(
-            "GET",
-            "/api/v1/agent-programs/{programId}/installation",
-            path_parameters={
-                "programId": program_id,
-            },
-        )
-        answer = self._requester.request(request)
-        body: ProgramInstallation = answer.body
-        return body
-
-    def wait_for_installation(
-        self,
-        *,
-        program_id: str,
-        until_final: bool = False,
-        timeout: float | None = None,
-    ) -> ProgramInstallation:
-        """Repeats `GET /api/v1/agent-programs/{programId}/installation` until the work has ended, and returns it.
-
-        The work has ended if `state` is `complete` or `failed`.
-
-        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
-
-        Arguments:
-
-        - program_id: The `id` of a listed program, for example `claude-code`.
-        """
-        request = Request(
-            "GET",
-            "/api/v1/agent-programs/{programId}/installation",
-            path_parameters={
-                "programId": program_id,
-            },
-        )
-        wait = Wait(
-            "state",
-            ["complete", "failed"],
-            [],
-            until_final,
-            timeout,
-        )
-        answer = self._requester.wait(request, wait)
         body: ProgramInstallation = answer.body
         return body
 
@@ -8386,17 +7836,10 @@ class SyncSessionMcpServersOperations:
         *,
         session_id: SessionId,
         name: McpServerName,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes an MCP server of a session. A running agent is shut down after its turn. Fails with `NOT_FOUND` for a server of the agent.
 
         `DELETE /api/v1/sessions/{sessionId}/mcp-servers/{name}`. Requires `session:write`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8405,14 +7848,7 @@ class SyncSessionMcpServersOperations:
                 "sessionId": session_id,
                 "name": name,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -8531,17 +7967,10 @@ class SyncAgentMcpServersOperations:
         *,
         agent_type: AgentType,
         name: McpServerName,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes an MCP server of an agent. Running agents keep it until they end. Fails with `NOT_FOUND` for a server of the agents file.
 
         `DELETE /api/v1/agents/{agentType}/mcp-servers/{name}`. Requires `config:manage`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8550,14 +7979,7 @@ class SyncAgentMcpServersOperations:
                 "agentType": agent_type,
                 "name": name,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -8706,7 +8128,6 @@ class SyncMcpServersOperations:
         name: McpServerName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes an MCP server of the tenant. From their next turn on, sessions run without it while no server has its name.
 
@@ -8716,9 +8137,6 @@ class SyncMcpServersOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8731,11 +8149,9 @@ class SyncMcpServersOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -8858,17 +8274,10 @@ class SyncMcpConnectionsOperations:
         self,
         *,
         name: McpServerName,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Disconnects an MCP server. Deletes the caller's tokens, also for running turns, and asks the authorization server to revoke them.
 
         `DELETE /api/v1/me/mcp-connections/{name}`. Requires `session:read`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8876,14 +8285,7 @@ class SyncMcpConnectionsOperations:
             path_parameters={
                 "name": name,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -8924,7 +8326,6 @@ class SyncMeOperations:
         preferences: Mapping[str, Any],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> Versioned[Preferences]:
         """Updates the caller's preferences. Either all changes are applied or none. With `If-Match`, fails with `VERSION_CONFLICT` if
         the preferences have changed since. Exception: a key that `config/*` adds while the request is being processed can go
@@ -8936,9 +8337,6 @@ class SyncMeOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - preferences: New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
         """
         request = Request(
@@ -8949,10 +8347,8 @@ class SyncMeOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
-            takes_key=True,
             body={
                 "preferences": preferences,
             },
@@ -9085,7 +8481,6 @@ class SyncMeOperations:
         device_id: DeviceId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a device and its configuration. Fails with `NOT_FOUND` if it does not exist.
 
@@ -9095,9 +8490,6 @@ class SyncMeOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9110,11 +8502,9 @@ class SyncMeOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -9205,7 +8595,6 @@ class SyncMembersOperations:
         *,
         user_id: UserId,
         role: RoleName,
-        idempotency_key: Optional[str] = None,
     ) -> Member:
         """Adds a member without an invitation. Fails with `CONFLICT` if the user is a member already.
 
@@ -9213,23 +8602,13 @@ class SyncMembersOperations:
 
         Arguments:
 
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - user_id: ID of the user, or the email address of a former member.
         - role: Predefined or custom role.
         """
         request = Request(
             "POST",
             "/api/v1/members",
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[201],
-            takes_key=True,
             body={
                 "userId": user_id,
                 "role": role,
@@ -9264,7 +8643,6 @@ class SyncMembersOperations:
         *,
         user_id: UserId,
         role: RoleName,
-        idempotency_key: Optional[str] = None,
     ) -> Member:
         """Gives a member another role. It applies at once, also to open connections.
 
@@ -9272,9 +8650,6 @@ class SyncMembersOperations:
 
         Arguments:
 
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - role: Predefined or custom role.
         """
         request = Request(
@@ -9283,13 +8658,6 @@ class SyncMembersOperations:
             path_parameters={
                 "userId": user_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
-            takes_key=True,
             body={
                 "role": role,
             },
@@ -9359,7 +8727,6 @@ class SyncMembersOperations:
         *,
         user_id: UserId,
         successor: Optional[UserId] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a member. Closes their connections, and stops, deletes or transfers everything that acts in their name. Turns and terminals end
         within seconds, also if the gateway is restarted meanwhile. Sessions and files stay.
@@ -9390,9 +8757,6 @@ class SyncMembersOperations:
 
         - successor: Member who becomes the creator of the automations and webhooks, and must be permitted to create automations. By default the caller, or
           else the owner who joined first.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9406,14 +8770,7 @@ class SyncMembersOperations:
                     "successor": successor,
                 },
             ),
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -9421,7 +8778,6 @@ class SyncMembersOperations:
         self,
         *,
         user_id: UserId,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Erases the personal data of a former member. The tenant forgets their email address at once. A job deletes their preferences, devices and
         notifications, and their built-in account unless they are an operator or another tenant still knows them. What they wrote stays under their
@@ -9431,12 +8787,6 @@ class SyncMembersOperations:
         address remains in the registry's `-wal` file until that is overwritten. Backups are not changed.
 
         `DELETE /api/v1/members/{userId}/account`. Requires `member:delete`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9444,14 +8794,7 @@ class SyncMembersOperations:
             path_parameters={
                 "userId": user_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -9546,7 +8889,7 @@ class SyncNotificationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9638,7 +8981,7 @@ class SyncInboxOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9672,7 +9015,7 @@ class SyncInboxOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9705,7 +9048,7 @@ class SyncInboxOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9746,7 +9089,6 @@ class SyncTenantSettingsOperations:
         settings: Mapping[str, Any],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> Versioned[Settings]:
         """Updates the tenant's settings. Either all changes are applied or none. With `If-Match`, fails with `VERSION_CONFLICT` if the
         settings have changed since. Exception: a key that `config/*` adds while the request is being processed can go undetected.
@@ -9770,9 +9112,6 @@ class SyncTenantSettingsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - settings: New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
         """
         request = Request(
@@ -9783,10 +9122,8 @@ class SyncTenantSettingsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
-            takes_key=True,
             body={
                 "settings": settings,
             },
@@ -9802,7 +9139,6 @@ class SyncRetentionOperations:
     def preview(
         self,
         *,
-        idempotency_key: Optional[str] = None,
         policy: Optional[RetentionPolicy] = None,
     ) -> RetentionPreview:
         """Returns the sessions that a retention policy of the tenant would archive or delete now. Changes nothing.
@@ -9811,21 +9147,11 @@ class SyncRetentionOperations:
 
         Arguments:
 
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - policy: Policy to preview. By default the saved one.
         """
         request = Request(
             "POST",
             "/api/v1/retention/preview",
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
-            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9841,7 +9167,6 @@ class SyncRetentionOperations:
         self,
         *,
         automation_id: AutomationId,
-        idempotency_key: Optional[str] = None,
         policy: Optional[RetentionPolicy] = None,
     ) -> RetentionPreview:
         """Returns the sessions that a retention policy of an automation would archive or delete now. Changes nothing.
@@ -9850,9 +9175,6 @@ class SyncRetentionOperations:
 
         Arguments:
 
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - policy: Policy to preview. By default the saved one.
         """
         request = Request(
@@ -9861,13 +9183,6 @@ class SyncRetentionOperations:
             path_parameters={
                 "automationId": automation_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
-            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9952,7 +9267,7 @@ class SyncProjectsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - description: Description of the project.
         - metadata: Custom data of the client. The gateway only stores it. Empty by default.
         - agent_type: Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
@@ -10013,7 +9328,6 @@ class SyncProjectsOperations:
         project_id: ProjectId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
         name: Optional[ProjectName] = None,
         description: Optional[str] = None,
         metadata: Optional[Mapping[str, Any]] = None,
@@ -10030,9 +9344,6 @@ class SyncProjectsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: New description of the project.
         - metadata: Custom data of the client. Replaces the previous data as a whole.
         - agent_type: New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
@@ -10051,10 +9362,8 @@ class SyncProjectsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
-            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -10079,7 +9388,6 @@ class SyncProjectsOperations:
         project_id: ProjectId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a project and its configuration. Its sessions are kept, including their `projectId`. While automations or integrations use it,
         the request fails with `CONFLICT`, which names them.
@@ -10090,9 +9398,6 @@ class SyncProjectsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10105,11 +9410,9 @@ class SyncProjectsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -10207,7 +9510,7 @@ class SyncRoomsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - max_size: Maximum number of people; unlimited by default.
         - visibility: Audience of the room; `public` by default.
         - members: Users who are invited, if the room is private.
@@ -10272,7 +9575,6 @@ class SyncRoomsOperations:
         room_id: RoomId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
         name: Optional[RoomName] = None,
         description: Union[Optional[RoomDescription], Unset] = UNSET,
         max_size: Union[Optional[RoomCapacity], Unset] = UNSET,
@@ -10291,9 +9593,6 @@ class SyncRoomsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: New description; null to remove it.
         - max_size: New maximum number of people; null for no limit. People who are in the room stay.
         - visibility: New audience. People who may not see the room any longer receive `room_deleted`.
@@ -10313,10 +9612,8 @@ class SyncRoomsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
-            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -10343,7 +9640,6 @@ class SyncRoomsOperations:
         room_id: RoomId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a room with its events. Its clients receive `room_deleted`. Requires `room:manage` for a room of another user; fails with
         `FORBIDDEN` for a predefined one.
@@ -10354,9 +9650,6 @@ class SyncRoomsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10369,11 +9662,9 @@ class SyncRoomsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -10382,19 +9673,12 @@ class SyncRoomsOperations:
         *,
         room_id: RoomId,
         user_id: UserId,
-        idempotency_key: Optional[str] = None,
     ) -> Versioned[Room]:
         """Invites a member of the tenant to a room. Adds them to `members`, and sends the event `room.invited` with `roomId` and `name` to their
         inbox. Has no effect if they are invited already. Requires the same permissions as changing the room. Fails with `CONFLICT` if `members`
         is full.
 
         `PUT /api/v1/rooms/{roomId}/members/{userId}`. Requires `room:create`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "PUT",
@@ -10403,13 +9687,6 @@ class SyncRoomsOperations:
                 "roomId": room_id,
                 "userId": user_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
-            takes_key=True,
         )
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -10419,18 +9696,11 @@ class SyncRoomsOperations:
         *,
         room_id: RoomId,
         user_id: UserId,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a user from the `members` of a room. In a private room, their connections receive `room_deleted`. Has no effect if they are not
         invited. Everybody can remove themselves; removing others requires the same permissions as changing the room.
 
         `DELETE /api/v1/rooms/{roomId}/members/{userId}`. Requires `room:read`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10439,14 +9709,7 @@ class SyncRoomsOperations:
                 "roomId": room_id,
                 "userId": user_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -10663,7 +9926,7 @@ class SyncRoomsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - event: Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it, and with `FORBIDDEN` if `backendOnly` excludes the caller.
         - data: Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.
         - meta: Additional data, which no schema checks.
@@ -10752,29 +10015,15 @@ class SyncRoomTokensOperations:
         self,
         *,
         visitor_id: VisitorId,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes the room tokens of a visitor. Closes their connections and streams. Tokens that are issued afterwards are valid.
 
         `POST /api/v1/room-tokens/revoke`. Requires `room:manage`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
             "/api/v1/room-tokens/revoke",
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
             body={
                 "visitorId": visitor_id,
             },
@@ -10840,7 +10089,7 @@ class SyncApiKeysOperations:
         name: ApiKeyName,
         permissions: Sequence[Permission],
         allowed_addresses: Optional[Sequence[AddressRange]] = None,
-        expires_at: Optional[Instant | datetime] = None,
+        expires_at: Optional[Rfc3339Time] = None,
     ) -> Versioned[ApiKeyWithSecret]:
         """Creates an API key. The response is not stored, so a repeated request creates another key. Fails with `CONFLICT` if the caller
         has `apiKeys` keys already.
@@ -10899,11 +10148,10 @@ class SyncApiKeysOperations:
         api_key_id: ApiKeyId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
         name: Optional[ApiKeyName] = None,
         permissions: Optional[Sequence[Permission]] = None,
         allowed_addresses: Optional[Sequence[AddressRange]] = None,
-        expires_at: Union[Optional[Instant] | datetime, Unset] = UNSET,
+        expires_at: Union[Optional[Rfc3339Time], Unset] = UNSET,
     ) -> Versioned[ApiKey]:
         """Updates an API key of the caller. Omitted fields stay unchanged.
 
@@ -10913,9 +10161,6 @@ class SyncApiKeysOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - permissions: Permissions of the key, as for a new key.
         - allowed_addresses: Addresses from which the key can be used. An empty list allows all.
         - expires_at: Time at which the key expires; null if it does not expire.
@@ -10931,10 +10176,8 @@ class SyncApiKeysOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
-            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -10956,7 +10199,6 @@ class SyncApiKeysOperations:
         api_key_id: ApiKeyId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an API key, which stops working at once. Deleting a key of another user requires `member:write`.
 
@@ -10966,9 +10208,6 @@ class SyncApiKeysOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10981,11 +10220,9 @@ class SyncApiKeysOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -11100,7 +10337,6 @@ class SyncRolesOperations:
         permissions: Sequence[Permission],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
         description: Optional[str] = None,
     ) -> Versioned[RoleDefinition]:
         """Creates or replaces a custom role. Its members have the new permissions at once, also on open connections. Nobody can
@@ -11113,9 +10349,6 @@ class SyncRolesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: Purpose of the role.
         - permissions: Permissions that the role grants. The caller must have all of them.
         """
@@ -11130,11 +10363,9 @@ class SyncRolesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[200, 201],
-            takes_key=True,
             body=gathered(
                 {
                     "permissions": permissions,
@@ -11153,7 +10384,6 @@ class SyncRolesOperations:
         name: RoleName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a custom role. Fails with `CONFLICT` if a member has it, and for a predefined role.
 
@@ -11163,9 +10393,6 @@ class SyncRolesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11178,11 +10405,9 @@ class SyncRolesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -11268,36 +10493,6 @@ class SyncJobsOperations:
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
-    def wait(
-        self,
-        *,
-        job_id: JobId,
-        until_final: bool = False,
-        timeout: float | None = None,
-    ) -> Versioned[Job]:
-        """Repeats `GET /api/v1/jobs/{jobId}` until the work has ended, and returns it.
-
-        The work has ended if `state` is `done`, `dead` or `cancelled`.
-
-        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
-        """
-        request = Request(
-            "GET",
-            "/api/v1/jobs/{jobId}",
-            path_parameters={
-                "jobId": job_id,
-            },
-        )
-        wait = Wait(
-            "state",
-            ["done", "dead", "cancelled"],
-            [],
-            until_final,
-            timeout,
-        )
-        answer = self._requester.wait(request, wait)
-        return Versioned(answer.body, answer.etag, answer.is_replayed)
-
     def cancel(
         self,
         *,
@@ -11313,7 +10508,7 @@ class SyncJobsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11348,7 +10543,7 @@ class SyncJobsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11382,7 +10577,7 @@ class SyncJobsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - type: Type of the jobs.
         """
         request = Request(
@@ -11483,7 +10678,7 @@ class SyncSkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11524,7 +10719,6 @@ class SyncSkillsOperations:
         self,
         *,
         skill_id: SkillId,
-        idempotency_key: Optional[str] = None,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
         files: Sequence[FileUpload],
@@ -11536,9 +10730,6 @@ class SyncSkillsOperations:
 
         Arguments:
 
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         """
@@ -11551,12 +10742,10 @@ class SyncSkillsOperations:
             headers=gathered(
                 {},
                 {
-                    "idempotency-key": idempotency_key,
                     "if-match": if_match,
                     "if-none-match": if_none_match,
                 },
             ),
-            takes_key=True,
             files=files,
         )
         answer = self._requester.request(request)
@@ -11568,7 +10757,6 @@ class SyncSkillsOperations:
         skill_id: SkillId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a skill. It is removed from the workspace of a session when its agent starts the next time.
 
@@ -11578,9 +10766,6 @@ class SyncSkillsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11593,11 +10778,9 @@ class SyncSkillsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -11636,7 +10819,7 @@ class SyncSkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11679,7 +10862,7 @@ class SyncSkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11723,7 +10906,7 @@ class SyncSkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11765,8 +10948,8 @@ class SyncSearchOperations:
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant | datetime] = None,
-        to: Optional[Instant | datetime] = None,
+        from_: Optional[Rfc3339Time] = None,
+        to: Optional[Rfc3339Time] = None,
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
         meaning: Optional[bool] = None,
@@ -11832,8 +11015,8 @@ class SyncSearchOperations:
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant | datetime] = None,
-        to: Optional[Instant | datetime] = None,
+        from_: Optional[Rfc3339Time] = None,
+        to: Optional[Rfc3339Time] = None,
         limit: Optional[int] = None,
         meaning: Optional[bool] = None,
         relax: Optional[bool] = None,
@@ -11873,8 +11056,8 @@ class SyncSearchOperations:
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant | datetime] = None,
-        to: Optional[Instant | datetime] = None,
+        from_: Optional[Rfc3339Time] = None,
+        to: Optional[Rfc3339Time] = None,
         limit: Optional[int] = None,
     ) -> SearchSuggestions:
         """Completes the last word of a query, from two characters on, by the words of the newest results.
@@ -12081,7 +11264,6 @@ class SyncSignInProvidersOperations:
         name: SignInProviderName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a single sign-on provider, and ends all sessions that began there.
 
@@ -12091,9 +11273,6 @@ class SyncSignInProvidersOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12106,11 +11285,9 @@ class SyncSignInProvidersOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12144,7 +11321,6 @@ class SyncDirectoriesOperations:
         name: SignInProviderName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
         required: Optional[bool] = None,
         emergency_owner: Optional[UserId] = None,
         max_age_minutes: Optional[int] = None,
@@ -12173,9 +11349,6 @@ class SyncDirectoriesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - required: Whether members must use single sign-on. It needs `emergencyOwner`. API keys are not affected. By default false.
         - emergency_owner: ID or email address of the owner who can sign in with a password or passkey although single sign-on is required, and whose role no
           group changes. If they cease to be an owner, the owner who joined first takes their place. Responses have the ID.
@@ -12197,10 +11370,8 @@ class SyncDirectoriesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
-            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -12256,17 +11427,10 @@ class SyncDirectoriesOperations:
         self,
         *,
         name: SignInProviderName,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes the SCIM token. Members, and what the directory has sent, stay. Fails with `NOT_FOUND` if there is none. Only owners can do this.
 
         `DELETE /api/v1/sign-in-providers/{name}/scim-token`. Requires `tenant:admin`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12274,14 +11438,7 @@ class SyncDirectoriesOperations:
             path_parameters={
                 "name": name,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12411,7 +11568,7 @@ class SyncCredentialsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - all_tenants: Whether to rotate the key for all tenants of the gateway. Only operators can do this.
         """
         request = Request(
@@ -12441,7 +11598,6 @@ class SyncCredentialsOperations:
         name: CredentialName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a credential. Running agents keep its value until their turn ends.
 
@@ -12451,9 +11607,6 @@ class SyncCredentialsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12466,11 +11619,9 @@ class SyncCredentialsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12592,7 +11743,6 @@ class SyncPersonalCredentialsOperations:
         name: CredentialName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a credential of the caller. A running turn keeps its value until it ends.
 
@@ -12602,9 +11752,6 @@ class SyncPersonalCredentialsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12617,11 +11764,9 @@ class SyncPersonalCredentialsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12636,7 +11781,7 @@ class SyncPersonalSignInsOperations:
         agent_type: AgentType,
         method_id: Optional[str] = None,
     ) -> AgentSignIn:
-        """Starts a sign-in of the caller at the provider of an agent. Wait until it has a `url`, and then until it has ended. It fails after
+        """Starts a sign-in of the caller at the provider of an agent. Read it until it has a `url`, and then until it has ended. It fails after
         `agentSignInTimeout`, and if the agent has no sign-in that the gateway can store. A running sign-in of the caller on the same gateway
         is cancelled.
 
@@ -12684,42 +11829,6 @@ class SyncPersonalSignInsOperations:
             },
         )
         answer = self._requester.request(request)
-        body: AgentSignIn = answer.body
-        return body
-
-    def wait(
-        self,
-        *,
-        sign_in_id: Uuid,
-        until_final: bool = False,
-        timeout: float | None = None,
-    ) -> AgentSignIn:
-        """Repeats `GET /api/v1/me/agent-sign-ins/{signInId}` until the work has ended, and returns it.
-
-        The work has ended if `status` is `complete`, `failed` or `cancelled`.
-        A wait also ends for a person, if `status` is `waiting`.
-
-        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
-
-        Arguments:
-
-        - sign_in_id: ID of the sign-in.
-        """
-        request = Request(
-            "GET",
-            "/api/v1/me/agent-sign-ins/{signInId}",
-            path_parameters={
-                "signInId": sign_in_id,
-            },
-        )
-        wait = Wait(
-            "status",
-            ["complete", "failed", "cancelled"],
-            ["waiting"],
-            until_final,
-            timeout,
-        )
-        answer = self._requester.wait(request, wait)
         body: AgentSignIn = answer.body
         return body
 
@@ -12833,17 +11942,10 @@ class SyncPersonalSignedInAgentsOperations:
         self,
         *,
         agent_type: AgentType,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Signs the caller out of an agent. Deletes the stored sign-in, without revoking it at the provider.
 
         `DELETE /api/v1/me/signed-in-agents/{agentType}`. Requires `session:read`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12851,14 +11953,7 @@ class SyncPersonalSignedInAgentsOperations:
             path_parameters={
                 "agentType": agent_type,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12920,17 +12015,10 @@ class SyncSignedInAgentsOperations:
         self,
         *,
         agent_type: AgentType,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Signs an agent out. Deletes the sign-in that the list has, without revoking it at the provider.
 
         `DELETE /api/v1/signed-in-agents/{agentType}`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12938,14 +12026,7 @@ class SyncSignedInAgentsOperations:
             path_parameters={
                 "agentType": agent_type,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12953,18 +12034,11 @@ class SyncSignedInAgentsOperations:
         self,
         *,
         agent_type: AgentType,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Makes an unused sign-in the caller's personal one in their tenant. Fails with `FORBIDDEN` if the operators' journal shows that somebody
         else has made it. Fails with `CONFLICT` if the caller has a personal sign-in of the agent, and in development mode.
 
         `POST /api/v1/signed-in-agents/{agentType}/claim`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -12972,14 +12046,7 @@ class SyncSignedInAgentsOperations:
             path_parameters={
                 "agentType": agent_type,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -13076,17 +12143,10 @@ class SyncInvitationsOperations:
         self,
         *,
         invitation_id: InvitationId,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an invitation, which can no longer be accepted. Fails with `NOT_FOUND` if it does not exist or was accepted.
 
         `DELETE /api/v1/invitations/{invitationId}`. Requires `member:write`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -13094,14 +12154,7 @@ class SyncInvitationsOperations:
             path_parameters={
                 "invitationId": invitation_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -13335,7 +12388,6 @@ class SyncIntegrationsOperations:
         integration: IntegrationName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Disconnects a service and deletes its secrets. Fails with `NOT_FOUND` if it is not connected.
 
@@ -13345,9 +12397,6 @@ class SyncIntegrationsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -13360,11 +12409,9 @@ class SyncIntegrationsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -13478,7 +12525,6 @@ class SyncWebhooksOperations:
         webhook_id: WebhookId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
         url: Optional[WebhookUrl] = None,
         types: Optional[EntryTypePrefixes] = None,
         description: Union[Optional[WebhookDescription], Unset] = UNSET,
@@ -13492,9 +12538,6 @@ class SyncWebhooksOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: New description; null to remove it.
         - enabled: Whether the endpoint receives new entries. Entries that are written while it is disabled are not sent later.
         """
@@ -13509,10 +12552,8 @@ class SyncWebhooksOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
-            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -13534,7 +12575,6 @@ class SyncWebhooksOperations:
         webhook_id: WebhookId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a webhook with its deliveries.
 
@@ -13544,9 +12584,6 @@ class SyncWebhooksOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -13559,11 +12596,9 @@ class SyncWebhooksOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -13581,7 +12616,7 @@ class SyncWebhooksOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13699,7 +12734,7 @@ class SyncWebhooksOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13794,7 +12829,7 @@ class SyncTenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - name: Display name. The ID by default.
         - note: Empty by default.
         """
@@ -13841,43 +12876,12 @@ class SyncTenantsOperations:
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
-    def wait(
-        self,
-        *,
-        tenant_id: TenantId,
-        until_final: bool = False,
-        timeout: float | None = None,
-    ) -> Versioned[Tenant]:
-        """Repeats `GET /api/v1/tenants/{tenantId}` until the work has ended, and returns it.
-
-        The work has ended if `state` is `active`, `suspended`, `archived` or `purged`.
-
-        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
-        """
-        request = Request(
-            "GET",
-            "/api/v1/tenants/{tenantId}",
-            path_parameters={
-                "tenantId": tenant_id,
-            },
-        )
-        wait = Wait(
-            "state",
-            ["active", "suspended", "archived", "purged"],
-            [],
-            until_final,
-            timeout,
-        )
-        answer = self._requester.wait(request, wait)
-        return Versioned(answer.body, answer.etag, answer.is_replayed)
-
     def update(
         self,
         *,
         tenant_id: TenantId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
         name: Optional[TenantName] = None,
         note: Optional[TenantNote] = None,
     ) -> Versioned[Tenant]:
@@ -13889,9 +12893,6 @@ class SyncTenantsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "PATCH",
@@ -13904,10 +12905,8 @@ class SyncTenantsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
-            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -13959,7 +12958,7 @@ class SyncTenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13992,7 +12991,7 @@ class SyncTenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -14026,7 +13025,7 @@ class SyncTenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -14072,7 +13071,7 @@ class SyncTenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - name: The current name of the tenant, as a confirmation.
         """
         request = Request(
@@ -14136,7 +13135,6 @@ class SyncFlagsOperations:
         flags: Sequence[Flag],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> Versioned[FlagSet]:
         """Replaces all flags. They apply at once, and connected clients receive `flags_changed`. Fails with `INVALID_MESSAGE` if two flags have
         the same name, or if a flag is both on and off for a tenant.
@@ -14147,9 +13145,6 @@ class SyncFlagsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - flags: Flags with different names. Responses order them by name.
         """
         request = Request(
@@ -14160,10 +13155,8 @@ class SyncFlagsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
-            takes_key=True,
             body={
                 "flags": flags,
             },
@@ -14276,7 +13269,7 @@ class SyncGatewaysOperations:
         - accept_loss: Lets the gateway exit although it has `unstoredSessions`. Also applies to a drain that has begun.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -14512,7 +13505,7 @@ class SyncStorageOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - session_id: A session that the caller can see; with `session:manage`, any of the tenant. By default, all sessions in the caller's `scope`, except
           those that a client has open.
         """
@@ -14591,8 +13584,8 @@ class SyncBillingOperations:
         kind: Optional[LedgerEntryKind] = None,
         session_id: Optional[SessionId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant | datetime] = None,
-        to: Optional[Instant | datetime] = None,
+        from_: Optional[Rfc3339Time] = None,
+        to: Optional[Rfc3339Time] = None,
     ) -> LedgerPage:
         """Lists the entries of the ledger, newest first.
 
@@ -14635,8 +13628,8 @@ class SyncBillingOperations:
         kind: Optional[LedgerEntryKind] = None,
         session_id: Optional[SessionId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant | datetime] = None,
-        to: Optional[Instant | datetime] = None,
+        from_: Optional[Rfc3339Time] = None,
+        to: Optional[Rfc3339Time] = None,
     ) -> Generator[LedgerEntry, None, None]:
         """Iterates over all items of `ledger` and loads pages on demand. `limit` is the page size."""
         request = Request(
@@ -14662,8 +13655,8 @@ class SyncBillingOperations:
         kind: Optional[LedgerEntryKind] = None,
         session_id: Optional[SessionId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Instant | datetime] = None,
-        to: Optional[Instant | datetime] = None,
+        from_: Optional[Rfc3339Time] = None,
+        to: Optional[Rfc3339Time] = None,
     ) -> Generator[bytes, None, None]:
         """Downloads the ledger as CSV with a header line, oldest entry first. An apostrophe precedes what a spreadsheet would take for a formula.
 
@@ -14836,7 +13829,7 @@ class SyncBillingOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - note: Reason of the grant, for example the number of an invoice.
         """
         request = Request(
@@ -14880,7 +13873,6 @@ class SyncBillingOperations:
         *,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
         tenant: Optional[SpendingLimits] = None,
         each_member: Optional[SpendingLimits] = None,
         members: Optional[Mapping[str, SpendingLimits]] = None,
@@ -14898,9 +13890,6 @@ class SyncBillingOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - tenant: Limits for the tenant as a whole.
         - each_member: Default limits of each member.
         - members: Limits for certain members, by user ID. Each amount replaces only the same amount of `eachMember`. At most `memberLimits`.
@@ -14917,10 +13906,8 @@ class SyncBillingOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
-            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -15023,7 +14010,7 @@ class SyncAutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - agent_type: Agent that does the work. By default that of the project, or the default agent of the gateway.
         - project_id: Project of the sessions.
         - prompt: Prompt of each run. Required unless there are `steps`.
@@ -15092,7 +14079,6 @@ class SyncAutomationsOperations:
         self,
         *,
         triggers: AutomationTriggers,
-        idempotency_key: Optional[str] = None,
         count: Optional[int] = None,
     ) -> PlannedRuns:
         """Returns the times at which triggers would start runs if they were set now. Creates nothing.
@@ -15101,21 +14087,11 @@ class SyncAutomationsOperations:
 
         Arguments:
 
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         - count: Number of times.
         """
         request = Request(
             "POST",
             "/api/v1/automations/preview",
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
-            takes_key=True,
             body=gathered(
                 {
                     "triggers": triggers,
@@ -15251,7 +14227,6 @@ class SyncAutomationsOperations:
         automation_id: AutomationId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an automation with its runs, and stops those that have not ended. For automations of others, requires `automation:manage`.
 
@@ -15261,9 +14236,6 @@ class SyncAutomationsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -15276,11 +14248,9 @@ class SyncAutomationsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
-                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 
@@ -15298,7 +14268,7 @@ class SyncAutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -15334,7 +14304,7 @@ class SyncAutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -15368,7 +14338,7 @@ class SyncAutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -15521,38 +14491,6 @@ class SyncAutomationRunsOperations:
         body: RecordedRun = answer.body
         return body
 
-    def wait(
-        self,
-        *,
-        run_id: AutomationRunId,
-        until_final: bool = False,
-        timeout: float | None = None,
-    ) -> RecordedRun:
-        """Repeats `GET /api/v1/automation-runs/{runId}` until the work has ended, and returns it.
-
-        The work has ended if `status` is `succeeded`, `failed`, `cancelled`, `skipped` or `missed`.
-        A wait also ends for a person, if `status` is `waiting` or `needsPerson` is true.
-
-        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
-        """
-        request = Request(
-            "GET",
-            "/api/v1/automation-runs/{runId}",
-            path_parameters={
-                "runId": run_id,
-            },
-        )
-        wait = Wait(
-            "status",
-            ["succeeded", "failed", "cancelled", "skipped", "missed"],
-            ["waiting"],
-            until_final,
-            timeout,
-        )
-        answer = self._requester.wait(request, wait)
-        body: RecordedRun = answer.body
-        return body
-
     def cancel(
         self,
         *,
@@ -15568,7 +14506,7 @@ class SyncAutomationRunsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -15604,7 +14542,7 @@ class SyncAutomationRunsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -15648,7 +14586,7 @@ class SyncAutomationRunStepsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - approved: Whether the run continues.
         - comment: Comment for the steps that follow.
         """
@@ -15762,7 +14700,7 @@ class SyncExportsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - session_id: The session to export. Required if `what` is `session`, and not allowed otherwise.
         """
         request = Request(
@@ -15805,36 +14743,6 @@ class SyncExportsOperations:
             },
         )
         answer = self._requester.request(request)
-        return Versioned(answer.body, answer.etag, answer.is_replayed)
-
-    def wait(
-        self,
-        *,
-        export_id: JobId,
-        until_final: bool = False,
-        timeout: float | None = None,
-    ) -> Versioned[Export]:
-        """Repeats `GET /api/v1/exports/{exportId}` until the work has ended, and returns it.
-
-        The work has ended if `state` is `done`, `failed` or `cancelled`.
-
-        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
-        """
-        request = Request(
-            "GET",
-            "/api/v1/exports/{exportId}",
-            path_parameters={
-                "exportId": export_id,
-            },
-        )
-        wait = Wait(
-            "state",
-            ["done", "failed", "cancelled"],
-            [],
-            until_final,
-            timeout,
-        )
-        answer = self._requester.wait(request, wait)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
     def problems(
@@ -15995,7 +14903,7 @@ class SyncImportsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - file_id: An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
           or tar archive of such logs. If the caller has uploaded it and no prompt has used it, only they can read it from now on, also after a
           dry run.
@@ -16049,36 +14957,6 @@ class SyncImportsOperations:
             },
         )
         answer = self._requester.request(request)
-        return Versioned(answer.body, answer.etag, answer.is_replayed)
-
-    def wait(
-        self,
-        *,
-        import_id: JobId,
-        until_final: bool = False,
-        timeout: float | None = None,
-    ) -> Versioned[Import]:
-        """Repeats `GET /api/v1/imports/{importId}` until the work has ended, and returns it.
-
-        The work has ended if `state` is `done`, `failed` or `cancelled`.
-
-        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
-        """
-        request = Request(
-            "GET",
-            "/api/v1/imports/{importId}",
-            path_parameters={
-                "importId": import_id,
-            },
-        )
-        wait = Wait(
-            "state",
-            ["done", "failed", "cancelled"],
-            [],
-            until_final,
-            timeout,
-        )
-        answer = self._requester.wait(request, wait)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
     def problems(
@@ -16337,7 +15215,7 @@ class SyncGithubOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - body: Text in Markdown.
         """
         request = Request(
@@ -16473,7 +15351,7 @@ class SyncGithubOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - body: Text in Markdown.
         """
         request = Request(
@@ -16585,7 +15463,7 @@ class SyncGithubOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
+          different request, or if the first request is still being processed.
         - body: Text in Markdown.
         - head: Branch with the changes.
         - base: Branch that the changes are for.
@@ -16708,7 +15586,6 @@ class SyncPairedDevicesOperations:
         self,
         *,
         paired_device_id: PairedDeviceId,
-        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes a paired device. Closes its connections, ends its push messages, and stops what it has started:
         - the turns that it has sent, steered or edited, also queued ones
@@ -16718,12 +15595,6 @@ class SyncPairedDevicesOperations:
         The automations that it has created, changed or resumed are paused, and their runs are cancelled.
 
         `DELETE /api/v1/paired-devices/{pairedDeviceId}`.
-
-        Arguments:
-
-        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
-          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -16731,14 +15602,7 @@ class SyncPairedDevicesOperations:
             path_parameters={
                 "pairedDeviceId": paired_device_id,
             },
-            headers=gathered(
-                {},
-                {
-                    "idempotency-key": idempotency_key,
-                },
-            ),
             statuses=[204],
-            takes_key=True,
         )
         self._requester.request(request)
 

@@ -108,6 +108,7 @@ ErrorCode: TypeAlias = Literal[
     "INVALID_MESSAGE",
     "INVALID_REQUEST",
     "METHOD_NOT_FOUND",
+    "METHOD_NOT_ALLOWED",
     "REQUEST_CANCELLED",
     "MESSAGE_TOO_LARGE",
     "UNAUTHENTICATED",
@@ -3598,9 +3599,7 @@ AgentSecret: TypeAlias = str
 
 
 class AgentSettingsPatch(TypedDict):
-    """Request body for changing the settings of a session's agent. Omitted settings stay unchanged. An unknown field that is named like a
-    setting, such as `mode` or `model`, fails with `INVALID_MESSAGE`.
-    """
+    """Request body for changing the settings of a session's agent. Omitted settings stay unchanged."""
 
     modeId: NotRequired[str]
     """ID of the new mode."""
@@ -3821,6 +3820,12 @@ class ApiKeyPage(TypedDict):
     """Pass it as `cursor` to get the next page. Null on the last page."""
 
 
+Rfc3339Time: TypeAlias = str
+"""Time in any form of RFC 3339, for example `2026-01-31T12:00:00Z` or `2026-01-31T13:00:00.123456+01:00`. Digits beyond milliseconds are
+dropped.
+"""
+
+
 class ApiKeyPatch(TypedDict):
     """Request body for changing an API key. Omitted fields stay unchanged."""
 
@@ -3829,7 +3834,7 @@ class ApiKeyPatch(TypedDict):
     """Permissions of the key, as for a new key."""
     allowedAddresses: NotRequired[list[AddressRange]]
     """Addresses from which the key can be used. An empty list allows all."""
-    expiresAt: NotRequired[Optional[Instant]]
+    expiresAt: NotRequired[Optional[Rfc3339Time]]
     """Time at which the key expires; null if it does not expire."""
 
 
@@ -8306,7 +8311,7 @@ class NewApiKey(TypedDict):
     """Permissions of the key. The caller must have all of them. Whatever its permissions are, a key cannot manage API keys and roles."""
     allowedAddresses: NotRequired[list[AddressRange]]
     """Addresses from which the key can be used. Everywhere by default."""
-    expiresAt: NotRequired[Instant]
+    expiresAt: NotRequired[Rfc3339Time]
     """Time at which the key expires. By default it does not expire."""
 
 

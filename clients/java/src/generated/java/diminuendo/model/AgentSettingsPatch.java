@@ -5,8 +5,7 @@ package diminuendo.model;
 import java.util.Map;
 
 /**
- * Request body for changing the settings of a session's agent. Omitted settings stay unchanged. An unknown field that is named like a
- * setting, such as {@code mode} or {@code model}, fails with {@code INVALID_MESSAGE}.
+ * Request body for changing the settings of a session's agent. Omitted settings stay unchanged.
  * @param modeId ID of the new mode. Optional.
  * @param options New values of options, by option ID. Optional.
  * @param reset True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are

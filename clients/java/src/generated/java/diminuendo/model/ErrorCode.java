@@ -11,6 +11,7 @@ public final class ErrorCode {
   public static final String INVALID_MESSAGE = "INVALID_MESSAGE";
   public static final String INVALID_REQUEST = "INVALID_REQUEST";
   public static final String METHOD_NOT_FOUND = "METHOD_NOT_FOUND";
+  public static final String METHOD_NOT_ALLOWED = "METHOD_NOT_ALLOWED";
   public static final String REQUEST_CANCELLED = "REQUEST_CANCELLED";
   public static final String MESSAGE_TOO_LARGE = "MESSAGE_TOO_LARGE";
   public static final String UNAUTHENTICATED = "UNAUTHENTICATED";
