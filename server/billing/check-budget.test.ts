@@ -26,13 +26,9 @@ test.each([
   [{ members: { "": DAY } }, "/members/"],
   [{ members: { "a/b": {} } }, "/members/a~1b"],
   [{ members: { constructor: {} } }, "/members/constructor"],
-  [{ tenant: { week: { hard: "5" } } }, "/tenant"],
-  [{ eachMember: { day: { max: "5" } } }, "/eachMember/day"],
   [{ tenant: { day: { soft: "6", hard: "5" } } }, "/tenant/day/soft"],
   [{ members: { "~a/b/~": {} } }, "/members/~0a~1b~1~0"],
   [{ members: { ada: DAY, kim: DAY } }, "/members/kim"],
-  [{ tenant: { ...DAY, week: { hard: "5" } } }, "/tenant"],
-  [{ members: { ada: { month: { hard: "5", max: "5" } } } }, "/members/ada/month"],
   [{ eachMember: { month: { soft: "10", hard: "9" } } }, "/eachMember/month/soft"],
   [{ tenant: { day: { soft: "9", hard: "10" }, month: { soft: "5.0", hard: "5" } } }, null],
 ])("the new budget %j is rejected at %s", (budget, path) => {

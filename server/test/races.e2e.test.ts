@@ -42,7 +42,8 @@ test("a change of a session takes nothing but what may be changed, whatever else
   const read = async () => (await (await gateway.request("GET", `/api/v1/sessions/${own}`, { token })).json()) as Session;
   const before = await read();
   const foreign = (await (await gateway.request("GET", `/api/v1/sessions/${secret}`, { token: "acme~ada" })).json()) as Session;
-  const body = { ...foreign, name: "Renamed", projectId: null, metadata: {}, epoch: "e", tenantId: "acme", version: 99 };
+  const body = { ...foreign, name: "Renamed", projectId: null, metadata: {} };
+  expect((await gateway.request("PATCH", `/api/v1/sessions/${own}`, { token, body: { ...body, tenantId: "acme" } })).status).toBe(400);
   expect((await gateway.request("PATCH", `/api/v1/sessions/${own}`, { token, body: { ...body, archived: true } })).status).toBe(400);
   expect((await gateway.request("PATCH", `/api/v1/sessions/${own}`, { token, body })).status).toBe(200);
   expect(await read()).toEqual({ ...before, name: "Renamed", updatedAt: expect.any(String) });

@@ -39,6 +39,6 @@ test("a file refers to variables of the environment, with or without a default",
 });
 
 test("the error for an invalid file names the place", async () => {
-  const path = await fileWith('{\n  "mcpServers": {},\n}');
+  const path = await fileWith('{\n  "mcpServers": {},\n]');
   expect(() => readMcpConfig(path)).toThrow("line 3, column 1: This is not valid JSON.");
 });

@@ -1,3 +1,4 @@
+import { dirname } from "node:path/posix";
 import type { JsonSchema, OperationModel, ProtocolModel } from "@diminuendo/typespec-protocol/model";
 import { resolved } from "../../../spec/protocol/src/emit/discriminator.ts";
 import { mapValues, referenceTo } from "../../../spec/protocol/src/schema-parts.ts";
@@ -7,7 +8,7 @@ import { sourceFile } from "./source-file.ts";
 
 type Protocol = Pick<ProtocolModel, "$defs" | "operations">;
 
-/** Field that every read resource with it has, and that nobody writes by hand. */
+/** Field that identifies a resource that was read, because nobody writes it by hand. */
 const MARK = "createdAt";
 /** Read-only fields that are accepted in any change, because nobody means them as a setting. */
 const BOOKKEEPING = ["id", "updatedAt"];
@@ -46,7 +47,7 @@ function bodyShape(protocol: Protocol, operation: OperationModel): Shape {
   return always.length === 0 ? shape : { ...shape, resources: [...(shape.resources ?? []), { marks: [], fields: always }] };
 }
 
-/** Returns the types that can be sent back to an operation: its response, and other forms of it, such as one with a secret. */
+/** Returns the types that can be sent back to an operation: its response, other forms of that, and the items of its list. */
 function resourcesOf(protocol: Protocol, operation: OperationModel): JsonSchema[] {
   const responsesOf = (one: OperationModel) => finalResponses(one).flatMap(({ content }) => content["application/json"] ?? []);
   const namesOf = (schema: JsonSchema) => Object.keys(resolved(protocol, schema).properties ?? {});
@@ -54,7 +55,10 @@ function resourcesOf(protocol: Protocol, operation: OperationModel): JsonSchema[
   // The response of an action is only a receipt.
   const resources = operation.method === "POST" ? own.filter((names) => names.includes(MARK)) : own;
   const related = protocol.operations.filter(({ resource }) => resource === operation.resource).flatMap(responsesOf);
-  return related.filter((schema) => resources.some((names) => names.every((name) => namesOf(schema).includes(name))));
+  const forms = related.filter((schema) => resources.some((names) => names.every((name) => namesOf(schema).includes(name))));
+  const lists = protocol.operations.filter(({ method, path }) => method === "GET" && path === dirname(operation.path));
+  const fields = lists.flatMap(responsesOf).flatMap((list) => Object.values(resolved(protocol, list).properties ?? {}));
+  return [...forms, ...(operation.method === "PATCH" ? fields.flatMap(({ items }) => items ?? []) : [])];
 }
 
 /**

@@ -94,9 +94,12 @@ test("a misspelt field or mode is rejected, and changes nothing", async () => {
     ["PATCH", `projects/${projectId}`, { settings }],
     ["PATCH", `sessions/${sessionId}/settings`, { ...settings, reset: true }],
   ] as const) {
-    expect(await call(method, path, body), path).toMatchObject({ code: "INVALID_MESSAGE", detail: rejected.message });
+    expect(await call(method, path, body), path).toMatchObject({
+      code: "INVALID_MESSAGE",
+      detail: expect.stringMatching(/^"mode" is not a known field.* modeId\.$/),
+    });
   }
-  expect(await call("PATCH", `sessions/${sessionId}/settings`, { modeId: "ask", sessionId })).toHaveProperty("modes");
+  expect(await call("PATCH", `sessions/${sessionId}/settings`, { modeId: "ask" })).toHaveProperty("modes");
   expect(await call("PATCH", `sessions/${sessionId}/settings`, { reset: true, modeId: "aks" })).toMatchObject({ code: "INVALID_MESSAGE" });
   expect(await run(sessionId)).toEqual(["ask", "good-day", false]);
   expect(await call("GET", "sessions")).toMatchObject({ items: [{ id: sessionId }] });

@@ -4,18 +4,19 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { OPERATIONS, refusal, urlWith } from "./testing/refusals.ts";
 
-test("a required query parameter that is missing is 400 and named; one that nobody knows is passed over", async () => {
+test("a required query parameter that is missing is 400 and named, and so is an unknown one", async () => {
   const gateway = await useGateway();
   for (const operation of OPERATIONS) {
     for (const { wireName, in: place, required } of operation.parameters) {
       if (place !== "query" || !required) continue;
-      expect(await refusal(gateway, operation.method, urlWith(operation, wireName, "?x=1"))).toMatchObject({
+      expect(await refusal(gateway, operation.method, urlWith(operation, wireName, "?"))).toMatchObject({
         status: 400,
         paths: [`/query/${wireName}`],
       });
     }
   }
-  expect((await gateway.request("GET", "/api/v1/sessions?nobody=knows&limit=2&__proto__=x&constructor=y")).status).toBe(200);
+  const { paths } = await refusal(gateway, "GET", "/api/v1/sessions?nobody=knows&limit=2&__proto__=x&constructor=y");
+  expect(paths).toEqual(["/query/nobody", "/query/__proto__", "/query/constructor"]);
 });
 
 test("a session id in a path that is none is rejected, or nothing is found, and no path leaves the API", async () => {
@@ -91,10 +92,7 @@ test("a body is read when its type is JSON, however that is written, and otherwi
 
 test("a body of the largest size is read, one byte more is 413, however it comes", async () => {
   const gateway = await useGateway();
-  const ofBytes = (bytes: number) => {
-    const head = '{"agentType":"echo","x":"';
-    return `${head}${"x".repeat(bytes - head.length - 2)}"}`;
-  };
+  const ofBytes = (bytes: number) => '{"agentType":"echo"}'.padEnd(bytes);
   expect((await gateway.request("POST", "/api/v1/sessions", { body: ofBytes(LIMITS.frameBytes) })).status).toBe(201);
   expect(await refusal(gateway, "POST", "/api/v1/sessions", { body: ofBytes(LIMITS.frameBytes + 1) })).toMatchObject({
     status: 413,

@@ -90,10 +90,11 @@ test("answers of the API tell browsers to be careful with them, errors too", asy
   }
 });
 
-test("an address that is none, and a method that an address does not know, are 404 as a problem, also without a token", async () => {
+test("an unknown path is 404 and an unsupported method 405, as a problem, also without a token", async () => {
   const gateway = await useGateway({ withTokens: true });
-  const addresses: [string, string][] = [
-    ["POST", "/"],
+  const addresses: [method: string, path: string, allowed?: string][] = [
+    ["POST", "/", "GET, HEAD"],
+    ["QUERY", "/nothing"],
     ["GET", "/nothing"],
     ["GET", "/api"],
     ["GET", "/api/v1"],
@@ -103,23 +104,26 @@ test("an address that is none, and a method that an address does not know, are 4
     ["GET", "/api/v1/sessions/../agents/x"],
     ["GET", "/ws"],
     ["GET", "/metrics/"],
-    ["PUT", "/api/v1/sessions"],
-    ["DELETE", "/api/v1/sessions"],
-    ["PATCH", "/api/v1/agents"],
-    ["POST", "/health"],
-    ["PROPFIND", "/api/v1/sessions"],
-    ["TRACE", "/health"],
+    ["PUT", "/api/v1/sessions", "GET, HEAD, POST"],
+    ["DELETE", "/api/v1/sessions", "GET, HEAD, POST"],
+    ["PATCH", "/api/v1/agents", "GET, HEAD"],
+    ["POST", "/health", "GET, HEAD"],
+    ["PROPFIND", "/api/v1/sessions", "GET, HEAD, POST"],
+    ["QUERY", "/api/v1/sessions?limit=1", "GET, HEAD, POST"],
+    ["TRACE", "/health", "GET, HEAD"],
   ];
-  for (const [method, path] of addresses) {
+  for (const [method, path, allowed] of addresses) {
+    const [status, code] = allowed === undefined ? [404, "NOT_FOUND"] : [405, "METHOD_NOT_ALLOWED"];
     const answer = await exchange(
       gateway.url,
       `${method} ${path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nX-Request-Id: mine\r\n\r\n`,
     );
-    expect(answer, `${method} ${path}`).toMatch(/^HTTP\/1\.1 404 /);
+    expect(answer, `${method} ${path}`).toContain(`HTTP/1.1 ${status} `);
+    expect(/\r\nallow: (.*)/i.exec(answer)?.[1]).toBe(allowed);
     expect(answer).toMatch(/content-type: application\/problem\+json/i);
     expect(JSON.parse(answer.slice(answer.indexOf("\r\n\r\n")).replace(/^\s*[0-9a-f]*\r\n(?={)|\r\n0\r\n\r\n$/g, ""))).toMatchObject({
-      code: "NOT_FOUND",
-      status: 404,
+      code,
+      status,
       instance: "mine",
     });
   }

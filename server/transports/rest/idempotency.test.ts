@@ -66,7 +66,7 @@ test("the same key with another body, path or query is CONFLICT, and does nothin
   const { body } = await create(gateway, "key");
   expect(await create(gateway, "key", "Another name")).toMatchObject({ status: 409, body: { code: "CONFLICT" } });
   expect(await post(gateway, `/sessions/${body["id"]}/archive`, "key")).toMatchObject({ status: 409, body: { code: "CONFLICT" } });
-  expect(await post(gateway, "/sessions?x=1", "key", { agentType: "echo", name: "A name" })).toMatchObject({ status: 409 });
+  expect(await post(gateway, "/sessions?", "key", { agentType: "echo", name: "A name" })).toMatchObject({ status: 409 });
   expect(await count(gateway)).toBe(1);
   expect(await create(gateway, "other key", "Another name")).toMatchObject({ status: 201, replayed: false });
 });
