@@ -27,7 +27,7 @@ test("every transport passes them on", async () => {
   await storeLong(gateway);
   await expectLongOnSockets(gateway);
   // A large body is parsed in slices.
-  await expectLong(gateway, "POST", "sessions", { instructions: "filler ".repeat(5000), agentType: "echo", metadata: LONG });
+  await expectLong(gateway, "POST", "sessions", { instructions: "💡".repeat(20_000), agentType: "echo", metadata: LONG });
 
   const params = { name: "create_session", arguments: { agentType: "echo", metadata: LONG } };
   await expectLong(gateway, "POST", "mcp", { jsonrpc: "2.0", id: 1, method: "tools/call", params });

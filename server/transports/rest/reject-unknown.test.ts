@@ -35,6 +35,7 @@ test.each([
   ["a read-only field of a new resource", "Invitations.create", { expiresAt: "" }, "/expiresAt is read-only"],
   ["an ID that the gateway chooses", "Projects.create", { id: "mine" }, "/id is read-only"],
   ["a read-only field within a field", "Sessions.create", { source: { branch: "main" } }, "/source/branch is read-only"],
+  ["an optional one", "Agents.write", { models: [{ pricing: {} }] }, "/models/0/pricing is not"],
   ["a misspelling in a resource that was read", "Projects.update", { id: "a", createdAt: "", Name: "B" }, "/Name is not"],
 ])("a request with %s is rejected", (_, operation, body, problem) => {
   expect(problems(operation, { body })).toEqual([expect.stringContaining(`/body${problem}`)]);
@@ -45,7 +46,7 @@ test.each([
   ["Sessions.archive", { body: {} }],
   ["Projects.update", { body: { id: "a", name: "B" } }],
   ["ApiKeys.update", { body: FULL_EXAMPLES.get("ApiKeyWithSecret") }],
-  ["SessionQueue.update", { body: { turnId: "a", text: "B", userId: "c", ts: 1, attachments: [] } }],
+  ["SessionQueue.update", { body: { turnId: "a", text: "B", userId: "c", attachments: [] } }],
   ["Automations.create", { body: FULL_EXAMPLES.get("Automation") }],
   ["AgUi.run", { body: { context: [], messages: [{ future: 1 }] } }],
   ["FileLinks.content", { query: { utm_source: "mail" } }],
@@ -56,7 +57,8 @@ test.each([
 
 test("every endpoint accepts its example, and every change its own response", () => {
   for (const { resource, name, method, body, responses } of GATEWAY.operations.filter((one) => one.body !== null)) {
-    const response = method === "POST" ? null : responses[0]?.content["application/json"];
+    // Of an agent, clients send back the `definition`.
+    const response = method === "POST" || resource === "Agents" ? null : responses[0]?.content["application/json"];
     for (const type of [body, response].map((schema) => refName(schema?.$ref ?? ""))) {
       expect(problems(`${resource}.${name}`, { body: FULL_EXAMPLES.get(type) }), `${type} in ${resource}.${name}`).toEqual([]);
     }

@@ -1,3 +1,4 @@
+import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { type Shape, type UnknownField, unknownFields } from "../../../generated/runtime/shape.ts";
 import { unknownNameProblem } from "../../../packages/text-files/unknown-name.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -18,7 +19,8 @@ export function rejectUnknown(value: object, shape: Shape): void {
     path: [...field.parents, field.name].map((name) => `/${escapePointer(truncate(name, MAX_NAME_LENGTH))}`).join(""),
     message: problemOf(field),
   }));
-  throw new GatewayError("INVALID_MESSAGE", `"${truncate(first.name, MAX_NAME_LENGTH)}" ${details[0]?.message}.`, { details });
+  const summary = `"${truncate(first.name, MAX_NAME_LENGTH)}" ${details[0]?.message}.`;
+  throw new GatewayError("INVALID_MESSAGE", truncate(summary, LIMITS.errorMessageLength), { details });
 }
 
 function problemOf({ parents, name, known, isReadOnly }: UnknownField): string {
