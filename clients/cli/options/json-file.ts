@@ -13,7 +13,7 @@ import { UsageError } from "../errors.ts";
  */
 export function readJson(path: string, shape: Shape = {}): unknown {
   const value = parseFile(path);
-  // It tells editors how to check the file.
+  // Only editors use it.
   Reflect.deleteProperty(Object(value), "$schema");
   const problems = [...unknownFields(value, shape)].map(
     ({ parents, name, known }) => `${path}: ${[...parents, name].join("/")} ${unknownNameProblem(name, known)}.`,

@@ -83,7 +83,7 @@ function shapeOf(protocol: Protocol, schema: JsonSchema, read: readonly JsonSche
     if (properties === undefined) return withParts(values);
     const fields = Object.fromEntries(Object.keys(properties).map((name) => [name, part((whole) => whole.properties?.[name])]));
     const resources = [...new Set(readMembers)].filter((one) => members.length === 1 || !members.includes(one));
-    // Without marks, a part of a request cannot be told from a setting, such as the price of an agent's model.
+    // Without marks, a read-only field within a request looks like a setting, such as the price of a model.
     const isUsable = ({ marks, fields: names }: { marks: string[]; fields: string[] }) => (outer.length > 0 ? marks : names).length > 0;
     const readOnly = resources.map((one) => readOnlyFields(one, properties)).filter(isUsable);
     return { fields, ...values, ...(readOnly.length > 0 && { resources: readOnly }) };
