@@ -27,8 +27,8 @@ export const ERROR_CODES: Readonly<Record<ErrorCode, ErrorCodeFacts>> = {
   INVALID_REQUEST: { status: 400, rpcCode: -32600, retryable: false },
   /** The JSON-RPC method does not exist. `data.method` contains its name. Only on `/acp`. */
   METHOD_NOT_FOUND: { status: 404, rpcCode: -32601, retryable: false },
-  /** The path does not support this HTTP method. The header `Allow` lists those that it supports. */
-  METHOD_NOT_ALLOWED: { status: 405, rpcCode: -32601, retryable: false },
+  /** The path does not support this HTTP method. The header `Allow` lists those that it supports. Only over HTTP. */
+  METHOD_NOT_ALLOWED: { status: 405, rpcCode: -32017, retryable: false },
   /** The client cancelled the request with `$/cancel_request`. Only on `/acp`. */
   REQUEST_CANCELLED: { status: 409, rpcCode: -32800, retryable: false },
   /**

@@ -26,8 +26,8 @@ enum ErrorCode {
   /** The JSON-RPC method does not exist. `data.method` contains its name. Only on `/acp`. */
   @httpStatus(404) @rpcCode(-32601) METHOD_NOT_FOUND,
 
-  /** The path does not support this HTTP method. The header `Allow` lists those that it supports. */
-  @httpStatus(405) @rpcCode(-32601) METHOD_NOT_ALLOWED,
+  /** The path does not support this HTTP method. The header `Allow` lists those that it supports. Only over HTTP. */
+  @httpStatus(405) @rpcCode(-32017) METHOD_NOT_ALLOWED,
 
   /** The client cancelled the request with `$/cancel_request`. Only on `/acp`. */
   @httpStatus(409) @rpcCode(-32800) REQUEST_CANCELLED,

@@ -35,7 +35,7 @@ const REQUESTS: [number, string, string?, string?][] = [
   [400, "GET /api/v1/sessions/", TOKEN],
   [404, "GET /api/v1/sessions/%ff", TOKEN],
   [404, "GET /nothing"],
-  [404, "PUT /health"],
+  [405, "PUT /health"],
   [405, "PUT /acp", TOKEN],
   [406, "GET /acp", TOKEN],
   [413, "POST /nothing", `${JSON_TYPE}Content-Length: ${LIMITS.unauthenticatedFrameBytes + 1}\r\n`],

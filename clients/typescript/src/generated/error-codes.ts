@@ -25,7 +25,7 @@ export const ERROR_CODES: Readonly<Record<ErrorCode, ErrorCodeFacts>> = {
   INVALID_REQUEST: { status: 400, retryable: false },
   /** The JSON-RPC method does not exist. `data.method` contains its name. Only on `/acp`. */
   METHOD_NOT_FOUND: { status: 404, retryable: false },
-  /** The path does not support this HTTP method. The header `Allow` lists those that it supports. */
+  /** The path does not support this HTTP method. The header `Allow` lists those that it supports. Only over HTTP. */
   METHOD_NOT_ALLOWED: { status: 405, retryable: false },
   /** The client cancelled the request with `$/cancel_request`. Only on `/acp`. */
   REQUEST_CANCELLED: { status: 409, retryable: false },

@@ -8,7 +8,7 @@
 - `INVALID_REQUEST`: The JSON-RPC request is malformed, or not allowed at this point. Example: `session/new` before `initialize`. Only on
   `/acp`.
 - `METHOD_NOT_FOUND`: The JSON-RPC method does not exist. `data.method` contains its name. Only on `/acp`.
-- `METHOD_NOT_ALLOWED`: The path does not support this HTTP method. The header `Allow` lists those that it supports.
+- `METHOD_NOT_ALLOWED`: The path does not support this HTTP method. The header `Allow` lists those that it supports. Only over HTTP.
 - `REQUEST_CANCELLED`: The client cancelled the request with `$/cancel_request`. Only on `/acp`.
 - `MESSAGE_TOO_LARGE`: The message exceeds the maximum size. The limit is `frameBytes`, on `/acp` `acpFrameBytes`, and before authentication
   `unauthenticatedFrameBytes`. WebSockets are then closed with code 1009. Oversized HTTP headers are answered with status
@@ -107,7 +107,7 @@ ERROR_CODES: Mapping[str, ErrorCodeFacts] = {
     "INVALID_MESSAGE": ErrorCodeFacts(400, -32602, False, False),
     "INVALID_REQUEST": ErrorCodeFacts(400, -32600, False, False),
     "METHOD_NOT_FOUND": ErrorCodeFacts(404, -32601, False, False),
-    "METHOD_NOT_ALLOWED": ErrorCodeFacts(405, -32601, False, False),
+    "METHOD_NOT_ALLOWED": ErrorCodeFacts(405, -32017, False, False),
     "REQUEST_CANCELLED": ErrorCodeFacts(409, -32800, False, False),
     "MESSAGE_TOO_LARGE": ErrorCodeFacts(413, -32012, False, False),
     "UNAUTHENTICATED": ErrorCodeFacts(401, -32000, False, False),
@@ -175,6 +175,7 @@ BY_RPC_CODE: Mapping[int, str] = {
     -32602: "INVALID_MESSAGE",
     -32600: "INVALID_REQUEST",
     -32601: "METHOD_NOT_FOUND",
+    -32017: "METHOD_NOT_ALLOWED",
     -32800: "REQUEST_CANCELLED",
     -32012: "MESSAGE_TOO_LARGE",
     -32000: "UNAUTHENTICATED",
