@@ -243,7 +243,7 @@ test("settings that a landing would ignore are rejected", async () => {
     ["/policy/land", { prompt: undefined, steps: [{ type: "agent", name: "work", prompt: "Go" }] }],
     ["/policy/land", { review: { repositoryId: projectId } }],
     ["/policy/land", { github: { post: "pullRequest" } }],
-    ["/policy/land", landing({ permissions: "allow" })],
+    ["/policy/land/permissions", landing({ permissions: "allow" })],
     ["/policy/land/stopBeforeMerge", landing({ stopBeforeMerge: true })],
     ["/policy/land/skipReview", landing({ reviewer: "scripted", skipReview: true })],
     ["/policy/land/reviewer", landing({})],

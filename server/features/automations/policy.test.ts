@@ -139,8 +139,8 @@ test("each step and each run begins in its mode, whatever the session had before
 });
 
 test.each([
-  [{ policy: { permission: "allow" } }, /"permission" is unknown/],
-  [{ settings: { model: "large" } }, /"model" is unknown/],
+  [{ policy: { permission: "allow" } }, /"permission" is not a known field/],
+  [{ settings: { model: "large" } }, /"model" is not a known field/],
   [{ policy: { hosts: ["https://github.com"] } }, /invalid entry/],
   [{ policy: { hosts: ["host"] } }, /omit the list/],
   [{ policy: { hosts: ["github.com"] } }, /cannot be enforced, because the agent "scripted" runs without a sandbox/],

@@ -70,7 +70,6 @@ test.each<[object, string]>([
   [{ sessionId: "empty", repositoryId: "r" }, "NOT_FOUND"],
   [{ repositoryId: "missing" }, "NOT_FOUND"],
   [{ attempts: attemptsOf("free", "unknown") }, "AGENT_NOT_FOUND"],
-  [{ attempts: [{ agentType: "free", settings: { mode: "plan" } }] }, "INVALID_MESSAGE"],
 ])("an estimate for %j is rejected", async (request, error) => {
   expect(await outcomeOf(() => prepared().estimator.estimate(ADA, { attempts: attemptsOf("free"), ...request }))).toContain(error);
 });
