@@ -6,7 +6,7 @@ const ASTRAL = "😀";
 const UUID = "7c9e6679-7425-40de-944b-e07fc1f90ae7";
 
 /** Valid texts for fields with a pattern. */
-const FORMS = [UUID, "a", "127.0.0.1:4100", "QUJD", "7", "0".repeat(64), "0".repeat(8), "0".repeat(40), "UTC", "a.a", "2026-03-12"];
+export const FORMS = [UUID, "a", "127.0.0.1:4100", "QUJD", "7", "0".repeat(64), "0".repeat(8), "0".repeat(40), "UTC", "a.a", "2026-03-12"];
 
 /** Texts that a pattern may have to reject. */
 const NASTY = [
@@ -37,7 +37,7 @@ export function hasForm({ pattern }: JsonSchema, text: string): boolean {
 }
 
 /** Returns true if a text satisfies the length limits of a schema. */
-function isWithin(schema: JsonSchema, text: string): boolean {
+export function isWithin(schema: JsonSchema, text: string): boolean {
   const { minLength = 0, maxLength = Number.POSITIVE_INFINITY, "x-max-bytes": maxBytes = Number.POSITIVE_INFINITY } = schema;
   return codePoints(text) >= minLength && codePoints(text) <= maxLength && Buffer.byteLength(text) <= maxBytes;
 }
