@@ -22,6 +22,15 @@ test("a change concerns new endpoints, and the parts that contain a changed type
   expect(nested).not.toContain("gateway GET /api/v1/webhooks");
 });
 
+test("a comment concerns nothing, and a new event only itself, unlike a changed one", () => {
+  const { ConversationStarted: _, ...$defs } = gateway.$defs;
+  const reworded = JSON.parse(JSON.stringify(gateway).replaceAll(/"(doc|description)":"/g, "$&Formerly: "));
+  expect(concerned(reworded)).toEqual([]);
+  const withoutEvent = JSON.parse(JSON.stringify($defs).replaceAll(',{"$ref":"#/$defs/ConversationStarted"}', ""));
+  expect(concerned({ $defs: withoutEvent })).toEqual(["conversation.started"]);
+  expect(concerned({ $defs: { ...$defs, ConversationStarted: {} } })).toContain("get_events");
+});
+
 test("every test file and check that a change can select exists", async () => {
   const parts = concernedParts({ protocols: [] }, document);
   const paths = Object.keys({ ...SPEC_TESTS, ...serverTests(parts, ["server/owner-migration.ts"]) });

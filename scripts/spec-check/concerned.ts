@@ -5,7 +5,7 @@ import { endpointName, type Item, itemKey, nameIn } from "../../conformance/cove
 export interface Part extends Pick<Item, "protocol" | "kind" | "name"> {
   /** Name in the titles of tests. For an endpoint, it is that of the resource. */
   readonly title: string;
-  /** Declaration, as JSON. */
+  /** Declaration, as JSON without comments. */
   readonly text: string;
 }
 
@@ -20,7 +20,7 @@ export function concernedParts(before: ProtocolDocument, after: ProtocolDocument
 
 function partsOf(protocol: ProtocolModel): Part[] {
   const part = (kind: Part["kind"], name: string, declaration: object, title = name): Part => {
-    return { protocol: protocol.name, kind, name: nameIn(protocol, kind, name), title, text: JSON.stringify(declaration) };
+    return { protocol: protocol.name, kind, name: nameIn(protocol, kind, name), title, text: textOf(declaration) };
   };
   return [
     ...protocol.operations.map((one) => part("endpoint", endpointName(one), one, one.resource)),
@@ -34,11 +34,23 @@ function partsOf(protocol: ProtocolModel): Part[] {
 /** Returns the types of a protocol that differ from an earlier spec, and those that contain them. */
 export function changedTypes({ protocols }: ProtocolDocument, after: ProtocolModel): string[] {
   const before = protocols.find(({ name }) => name === after.name)?.$defs ?? {};
-  const texts = Object.entries(after.$defs).map(([name, schema]) => ({ name, text: JSON.stringify(schema) }));
-  const changed = new Set(texts.filter(({ name, text }) => text !== JSON.stringify(before[name])).map(({ name }) => name));
+  // The unions of all events pass a new one on with generated code alone, so it does not concern their endpoints.
+  const newEvents = after.events.filter(({ model }) => !(model in before)).map(({ model }) => `#/$defs/${model}`);
+  const texts = Object.entries(after.$defs).map(([name, schema]) => {
+    const options = schema.anyOf?.filter(({ $ref = "" }) => !newEvents.includes($ref));
+    return { name, text: textOf({ ...schema, anyOf: options }) };
+  });
+  const changed = new Set(texts.filter(({ name, text }) => text !== textOf(before[name] ?? null)).map(({ name }) => name));
   // The loop also visits the types that it adds.
   for (const type of changed) for (const { name, text } of texts) if (mentions(text, type)) changed.add(name);
   return [...changed];
+}
+
+/** Returns a declaration as JSON, without its comments. */
+function textOf(declaration: object | null): string {
+  return JSON.stringify(declaration, (key, value) =>
+    typeof value === "string" && /^(doc|description|summary)$/.test(key) ? undefined : value,
+  );
 }
 
 /** Schemas refer to a type by `$ref`, messages and methods by its name. */
