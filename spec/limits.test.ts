@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { LIMITS } from "../generated/gateway/limits.ts";
-import { testAll } from "../scripts/test/test-all.ts";
+import { testChanged } from "../scripts/test/test-all.ts";
 import { parsed } from "./test/example-files.ts";
 import { type FieldLocation, placed, placesIn } from "./test/places.ts";
 import { everywhere, type Spec } from "./test/specs.ts";
@@ -63,50 +63,50 @@ test("the table of limits agrees with the schemas of comparisons and retention",
   expect(FIELDS.find(({ pointer }) => pointer === "/policy/deleteAfterDays")?.schema.maximum).toBe(LIMITS.retentionDays);
 });
 
-testAll("a text takes its maximum of characters, and not one more", MAX_LENGTH_OF_LETTERS, ([, limit, place]) => {
+testChanged("a text takes its maximum of characters, and not one more", MAX_LENGTH_OF_LETTERS, ([, limit, place]) => {
   expect(accepts(place, "a".repeat(limit - 1))).toBe(true);
   expect(accepts(place, "a".repeat(limit))).toBe(true);
   expect(accepts(place, "a".repeat(limit + 1))).toBe(false);
 });
 
-testAll("an emoji counts as one code point, though it is two UTF-16 units", MAX_LENGTH_OF_ANY_TEXT, ([, limit, place]) => {
+testChanged("an emoji counts as one code point, though it is two UTF-16 units", MAX_LENGTH_OF_ANY_TEXT, ([, limit, place]) => {
   expect(accepts(place, "😀".repeat(limit - 1))).toBe(true);
   expect(accepts(place, "😀".repeat(limit))).toBe(true);
   expect(accepts(place, "😀".repeat(limit + 1))).toBe(false);
 });
 
-testAll("a combining mark counts by itself", SHORT_TEXTS, ([, limit, place]) => {
+testChanged("a combining mark counts by itself", SHORT_TEXTS, ([, limit, place]) => {
   const letters = "e\u0301".repeat(Math.floor(limit / 2)) + "e".repeat(limit % 2);
   expect(accepts(place, letters)).toBe(true);
   expect(accepts(place, `${letters}\u0301`)).toBe(false);
 });
 
-testAll("half of a surrogate pair counts as one", SHORT_TEXTS, ([, limit, place]) => {
+testChanged("half of a surrogate pair counts as one", SHORT_TEXTS, ([, limit, place]) => {
   expect(accepts(place, "\ud83d".repeat(limit))).toBe(true);
   expect(accepts(place, "\ud83d".repeat(limit + 1))).toBe(false);
   expect(accepts(place, "\ude00".repeat(limit))).toBe(true);
   expect(accepts(place, `\ude00${"😀".repeat(limit)}`)).toBe(false);
 });
 
-testAll("a text takes its minimum of characters, and not one less", limitedBy("minLength"), ([, limit, place]) => {
+testChanged("a text takes its minimum of characters, and not one less", limitedBy("minLength"), ([, limit, place]) => {
   expect(accepts(place, "a".repeat(limit - 1))).toBe(false);
   expect(accepts(place, "a".repeat(limit))).toBe(true);
   expect(accepts(place, "a".repeat(limit + 1))).toBe(true);
 });
 
-testAll("a number is not below its minimum", limitedBy("minimum"), ([, limit, place]) => {
+testChanged("a number is not below its minimum", limitedBy("minimum"), ([, limit, place]) => {
   expect(accepts(place, limit - 1)).toBe(false);
   expect(accepts(place, limit)).toBe(true);
   expect(accepts(place, limit + 1)).toBe(true);
 });
 
-testAll("a number is not above its maximum", limitedBy("maximum"), ([, limit, place]) => {
+testChanged("a number is not above its maximum", limitedBy("maximum"), ([, limit, place]) => {
   expect(accepts(place, limit - 1)).toBe(true);
   expect(accepts(place, limit)).toBe(true);
   expect(accepts(place, limit + 1)).toBe(false);
 });
 
-testAll("a list holds its maximum of items, and not one more", limitedBy("maxItems"), ([, limit, place]) => {
+testChanged("a list holds its maximum of items, and not one more", limitedBy("maxItems"), ([, limit, place]) => {
   const inner = (value: unknown, name: string) => (value as Record<string, unknown> | undefined)?.[name];
   const examples = place.spec.examplesOf(place.type).filter(({ valid }) => valid);
   const lists = examples.map((example) => place.pointer.slice(1).split("/").reduce(inner, parsed(example)) as unknown[] | undefined);
@@ -127,7 +127,7 @@ test("keys and what they begin with are such texts", () => {
   expect(new Set(LARGEST.map(([name]) => name.split("/").at(-1)))).toEqual(new Set(["key", "prefix"]));
 });
 
-testAll("such a text takes exactly its limit in bytes, in letters of any size", LARGEST, ([, limit, field]) => {
+testChanged("such a text takes exactly its limit in bytes, in letters of any size", LARGEST, ([, limit, field]) => {
   for (const letter of ["k", "é", "€", "😀"]) {
     const cost = Buffer.byteLength(letter);
     const text = (bytes: number) => letter.repeat(Math.floor(bytes / cost)) + "k".repeat(bytes % cost);
@@ -140,7 +140,7 @@ testAll("such a text takes exactly its limit in bytes, in letters of any size", 
 
 const COUNTS = FIELDS.filter(({ schema }) => schema.type === "integer").map((field): [string, Field] => [nameOf(field), field]);
 
-testAll("a count is a whole number", COUNTS, ([, place]) => {
+testChanged("a count is a whole number", COUNTS, ([, place]) => {
   const value = (place.schema.minimum ?? 0) + 0.5;
   expect(accepts(place, value)).toBe(false);
   expect(accepts(place, Number.NaN)).toBe(false);
@@ -160,7 +160,7 @@ test("the operations of a batch leave room for the scopes, which Concordance get
   expect(limitOf("gateway ConfigSetParams/value")).toBeLessThanOrEqual(limitOf("concordance KvSetParams/value"));
 });
 
-testAll(
+testChanged(
   "the limit of a list in bytes applies to all items together",
   SIZED.filter(([, , { schema }]) => schema.type === "array"),
   ([, limit, place]) => {
@@ -200,7 +200,9 @@ function expectJsonLimit(field: Field, limit: number, text: string, cost: number
   expect(accepts(field, fill(limit + 1))).toBe(false);
 }
 
-testAll("an object takes exactly its limit in bytes of JSON", SIZED_OBJECTS, ([, limit, field]) => expectJsonLimit(field, limit, "€", 3));
+testChanged("an object takes exactly its limit in bytes of JSON", SIZED_OBJECTS, ([, limit, field]) =>
+  expectJsonLimit(field, limit, "€", 3),
+);
 
 // All fields count with one function.
 test.each(COSTS)("%s counts with its size in JSON", (_, text, cost) => {

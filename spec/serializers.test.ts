@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import * as storeSerializers from "../generated/concordance/serializers.ts";
 import * as serializers from "../generated/gateway/serializers.ts";
 import { useSample } from "../scripts/test/sample.ts";
-import { testAll } from "../scripts/test/test-all.ts";
+import { testChanged } from "../scripts/test/test-all.ts";
 import { valuesOf } from "./test/arbitrary.ts";
 import { parsed } from "./test/example-files.ts";
 import { placed, placesIn } from "./test/places.ts";
@@ -58,18 +58,18 @@ test("everything that is written has an example", () => {
   }
 });
 
-testAll("a value is written so that it reads the same", WRITTEN, ([, spec, type]) => {
+testChanged("a value is written so that it reads the same", WRITTEN, ([, spec, type]) => {
   for (const example of spec.examplesOf(type).filter(({ valid }) => valid)) {
     expect(JSON.parse(written(spec, type, parsed(example)))).toStrictEqual(parsed(example));
   }
 });
 
-testAll("an event begins with its type, so that a reader need not parse the rest to tell what it is", EVENTS, ([, spec, type]) => {
+testChanged("an event begins with its type, so that a reader need not parse the rest to tell what it is", EVENTS, ([, spec, type]) => {
   const event = spec.exampleObject(type, "valid-full");
   expect(written(spec, type, event)).toMatch(new RegExp(`^\\{"type":"${String(event["type"]).replace(".", "\\.")}"`));
 });
 
-testAll("a value carries no field that the spec does not name, at any depth", WRITTEN, ([, spec, type]) => {
+testChanged("a value carries no field that the spec does not name, at any depth", WRITTEN, ([, spec, type]) => {
   const example = spec.exampleObject(type, "valid-full");
   for (const place of placesIn(spec, type, example).filter(({ schema }) => schema.properties !== undefined)) {
     const before = place.pointer === "" ? example : fieldAt(example, place.pointer);
@@ -80,7 +80,7 @@ testAll("a value carries no field that the spec does not name, at any depth", WR
   }
 });
 
-testAll("a value is sound JSON whatever its texts hold", WRITTEN, ([, spec, type]) => {
+testChanged("a value is sound JSON whatever its texts hold", WRITTEN, ([, spec, type]) => {
   fc.assert(
     fc.property(valuesOf(spec, spec.definition(type)), (value) => {
       expect(JSON.parse(written(spec, type, value))).toStrictEqual(asJson(value));

@@ -57,7 +57,7 @@ export async function conformanceChecks(parts: readonly Part[], changes: readonl
   const derived = parts.flatMap(({ protocol, kind }) => {
     if (protocol === "concordance") return "concordance/negatives";
     if (kind === "endpoint") return ["rest/negatives", "rest/access/*"];
-    return kind === "method" ? "acp/negatives" : "gateway/negatives";
+    return kind === "method" ? "acp/negatives" : kind === "message" ? "gateway/negatives" : [];
   });
   const changed = changes.flatMap((path) => /^conformance\/traces\/(.*)\.ndjson$/.exec(path)?.[1] ?? []);
   return [...new Set([...changed, ...covered.flatMap(({ traces }) => traces.slice(0, 1)), ...derived])];
@@ -67,9 +67,10 @@ export async function conformanceChecks(parts: readonly Part[], changes: readonl
 export async function checkConformance(parts: readonly Part[], changes: readonly string[]): Promise<string[]> {
   const patterns = await conformanceChecks(parts, changes);
   if (patterns.length === 0) return [];
-  // The derived checks try every endpoint of the spec that they get.
+  // The derived checks try every endpoint and message of the spec that they get.
   const protocols = (await readSpec()).document.protocols.map((protocol) => ({
     ...protocol,
+    messages: protocol.messages.filter(({ type }) => parts.some(({ name }) => name === nameIn(protocol, "message", type))),
     operations: protocol.operations.filter((one) => parts.some(({ name }) => name === nameIn(protocol, "endpoint", endpointName(one)))),
   }));
   const spec = new Spec({ protocols });

@@ -8,6 +8,7 @@ import { untestedDenials } from "../test/denials.ts";
 import { CHANGED_NAMES } from "../test/only-changed.ts";
 import { changedTypes, concernedParts } from "./concerned.ts";
 import { runTests } from "./run-tests.ts";
+import { writeTypeProject } from "./type-project.ts";
 
 /** Runs a command. Returns its output if it fails. */
 function run(command: string, args: readonly string[] = []): string[] {
@@ -37,7 +38,7 @@ async function check(ref: string): Promise<string[]> {
   ].join(" ");
   const missing = [
     ...(completed.length > 0 ? run("npm run -s generate") : []),
-    ...run("npm run -s types"),
+    ...run("tsc --singleThreaded --project", [writeTypeProject(changes)]),
     ...run("node scripts/check-doc-comments.ts"),
     ...run("node scripts/check-terms.ts"),
     ...run("biome check --no-errors-on-unmatched", changes),
@@ -45,14 +46,11 @@ async function check(ref: string): Promise<string[]> {
     ...run("npm run -s conformance:coverage"),
     ...(await traceRules()),
   ];
-  console.log("... tests of the spec");
-  missing.push(...(await runTests(SPEC_TESTS)).failures);
+  const titles = [...new Set(parts.map(({ title }) => title))].join(", ");
+  console.log(`... tests. Changed since ${ref}: ${titles || "no behaviour of the spec"}`);
+  const { failures, denials } = await runTests({ ...SPEC_TESTS, ...(missing.length === 0 && serverTests(parts, changes)) });
+  missing.push(...failures.filter((failure) => failure.split(":", 1).join() in SPEC_TESTS));
   if (missing.length > 0) return [...missing, "Then run this command again, which continues with the tests of the server."];
-
-  console.log(
-    `... tests of the server. Changed since ${ref}: ${[...new Set(parts.map(({ title }) => title))].join(", ") || "nothing in the spec"}`,
-  );
-  const { failures, denials } = await runTests(serverTests(parts, changes));
   const untested = untestedDenials(denials).filter((site) => isNew(site, base, changes));
   return [
     ...failures,

@@ -11,7 +11,7 @@ const MAX_DIFF_LINES = 10;
 
 /** Runs tests and updates their snapshots. Returns the failures, and the access checks that have rejected. */
 export async function runTests(selection: TestSelection): Promise<{ failures: string[]; denials: string[] }> {
-  // Each further worker would load the spec and the gateway again.
+  // Each further worker or project would load the spec and the gateway again.
   const vitest = await createVitest({ watch: false, update: true, silent: true, reporters: [{}], maxWorkers: 1 });
   try {
     await vitest.standalone();
@@ -19,7 +19,10 @@ export async function runTests(selection: TestSelection): Promise<{ failures: st
     const selected = Object.entries(selection).flatMap(([path, names]) => {
       const found = files.filter(({ moduleId }) => moduleId.endsWith(`/${path}`));
       if (found.length === 0) throw new Error(`There is no test file ${path}.`);
-      return found.map(({ project, moduleId }) => project.createSpecification(moduleId, { testNamePattern: new RegExp(names) }));
+      return found.map(({ project, moduleId }) => {
+        const shared = project.name === "slow" ? vitest.getProjectByName("unit") : project;
+        return shared.createSpecification(moduleId, { testNamePattern: new RegExp(names) });
+      });
     });
     const { testModules, unhandledErrors } = await vitest.runTestSpecifications(selected);
     const unmatched = testModules

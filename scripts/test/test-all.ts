@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { onlyChanged } from "./only-changed.ts";
 
 /** A name, or a row that begins with a name. */
 type Case = string | readonly [name: string, ...rest: unknown[]];
@@ -20,6 +21,12 @@ export function testAll<One extends Case>(title: string, cases: readonly One[], 
     });
     if (failures.length > 0) throw new AggregateError(failures);
   });
+}
+
+/** Like `testAll`, for cases whose names contain a type of the spec. `npm run spec:check` checks only those of changed types. */
+export function testChanged<One extends Exclude<Case, string>>(title: string, cases: readonly One[], check: (one: One) => void): void {
+  const changed = onlyChanged(cases, ([name]) => name.replace("/", " "));
+  testAll(title, changed, check);
 }
 
 function withName(thrown: unknown, name: string): Error {

@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { expect, test } from "vitest";
 import { PERMISSIONS_OF } from "../../../generated/gateway/permissions.ts";
+import { onlyChanged } from "../../../scripts/test/only-changed.ts";
 import { GATEWAY } from "../../../spec/test/gateway-model.ts";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { documentedAnswer } from "../../test/endpoints/answer.ts";
@@ -71,7 +72,8 @@ test("a viewer gets what the role permits, and 403 for anything else, which chan
   await gateway.connect(viewer.token);
   await settle(client);
   const before = diskState(gateway.dataDir);
-  for (const endpoint of ENDPOINTS.filter(({ authenticated }) => authenticated)) {
+  const authenticated = ENDPOINTS.filter((endpoint) => endpoint.authenticated);
+  for (const endpoint of onlyChanged(authenticated, ({ path }) => path)) {
     const { key, method, path, permission, forOperators } = endpoint;
     const { status, body } = await viewer.send(exampleRequest(endpoint, { sessionId }));
     const isAllowed = permission === null ? !forOperators : (PERMISSIONS_OF.viewer as readonly string[]).includes(permission);
