@@ -68,6 +68,8 @@ function isNew(site: string, base: string, changes: readonly string[]): boolean 
   return diff === "" || diff.split("\n").some((line) => line.startsWith("+") && line.includes(code));
 }
 
+// The compiler is written in Go, and needs most of its memory until it exits.
+process.env["GOGC"] ??= "400";
 const missing = await check(process.argv[2] ?? "HEAD").catch((error: Error) => [error.message]);
 const items = missing.map((text) => `* ${text.replaceAll("\n", "\n    ")}`);
 printSection("still missing", items);
