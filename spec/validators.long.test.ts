@@ -7,99 +7,17 @@ import { modelValidator, officialValidator } from "./test/reference-validators.t
 import { everywhere, SPECS, type Spec } from "./test/specs.ts";
 
 const sample = useSample();
-const [GATEWAY, CONCORDANCE] = SPECS as [Spec, Spec];
+const [GATEWAY] = SPECS as [Spec];
 const CHECKED = everywhere(({ standalone }) => standalone.keys());
 const SENT = everywhere(({ sent }) => sent);
 const WIRE = everywhere(({ wire }) => wire);
 
-/** Every default of the contract: type, field, value. */
-const GATEWAY_DEFAULTS: [string, string, unknown][] = [
-  ["FindingsToDismiss", "dismissed", true],
-  ["TurnRequest", "maxCorrections", 2],
-  ["TurnRequest", "permissions", "reject"],
-  ["TurnRequest", "questions", "dismiss"],
-  ["TurnRequest", "timeLimitMs", 3_600_000],
-  ["TurnRequest", "whenBusy", "reject"],
-  ["NewSessionProcess", "columns", 80],
-  ["NewSessionProcess", "rows", 24],
-  ["ListSessions", "includeArchived", false],
-  ["ListSessions", "limit", 100],
-  ["CreateSession", "name", "New session"],
-  ["RunTurn", "whenBusy", "reject"],
-  ["AnswerQuestion", "dismissed", false],
-  ["GetHistory", "limit", 100],
-  ["GetEvents", "afterSeq", 0],
-  ["GetEvents", "limit", 500],
-  ["WatchSessions", "recent", 50],
-  ["ListFiles", "path", ""],
-  ["ListFiles", "depth", 1],
-  ["NewSession", "name", "New session"],
-  ["NewKeyRotation", "allTenants", false],
-  ["NewGrant", "note", ""],
-  ...["NewGithubIssue", "NewGithubPullRequest"].map((type): [string, string, unknown] => [type, "body", ""]),
-  ["NewGithubPullRequest", "draft", false],
-  ["NewTurn", "whenBusy", "reject"],
-  ["NewAnswer", "dismissed", false],
-  ["NewProject", "description", ""],
-  ["NewAutomation", "session", "new"],
-  ["NewAutomation", "triggers", []],
-  ["NewAutomation", "catchUp", "one"],
-  ["NewAutomation", "timeoutMinutes", 60],
-  ["NewAutomation", "report", "never"],
-  ["TriggerPreview", "count", 10],
-  ["StepDecision", "comment", ""],
-  ["ApiKeyRotation", "overlapMinutes", 0],
-  ["NewRole", "description", ""],
-  ["NewInvitation", "expiresInHours", 168],
-  ["NewFileLink", "expiresInSeconds", 300],
-  ["NewRoomToken", "expiresInSeconds", 600],
-  ["NewImport", "dryRun", false],
-  ["NewImport", "copyExisting", false],
-  ["Rewind", "confirm", false],
-  ["RewindSession", "confirm", false],
-  ["NewDelivery", "how", "branch"],
-  ["ConfigListParams", "prefix", ""],
-  ["ConfigListParams", "limit", 1000],
-  ["NewComparison", "permissions", "ask"],
-  ["NewLanding", "maxRounds", 3],
-  ["NewLanding", "permissions", "routine"],
-  ["NewLanding", "stopBeforeMerge", false],
-  ["NewLanding", "allowNoChecks", false],
-  ["NewDraft", "plain", false],
-  ["NewBranchUpdate", "action", "start"],
-  ["NewDiscard", "ignoreWhitespace", false],
-  ["NewUndo", "overwrite", false],
-  ["NewPush", "pushBack", false],
-  ["PullRequestMerge", "auto", false],
-  ["ThreadReply", "resolve", false],
-  ["AcpPromptMeta", "whenBusy", "reject"],
-  ["NotificationSettings", "channels", {}],
-  ["NotificationSettings", "timeZone", "UTC"],
-];
-const CONCORDANCE_DEFAULTS: [string, string, unknown][] = [
-  ...["KvGet", "KvList", "KvNamespaces", "KvMget", "ClusterStatus"].map((name): [string, string, unknown] => [
-    `${name}Params`,
-    "consistency",
-    "local",
-  ]),
-  ...CONCORDANCE.protocol.methods
-    .filter(({ name }) => !name.startsWith("watch/"))
-    .map(({ params }): [string, string, unknown] => [params, "forward", true]),
-  ...["KvSetParams", "KvDeleteParams", "KvBatchParams", "NewEntry", "NewBatch"].map((type): [string, string, unknown] => [
-    type,
-    "actor",
-    "api",
-  ]),
-  ["KvListParams", "prefix", ""],
-  ["KvListParams", "limit", 1000],
-  ["KvNamespacesParams", "limit", 1000],
-  ["ClusterJoinParams", "learner", false],
-  ["NewMember", "learner", false],
-];
-const DEFAULTS = [
-  ...GATEWAY_DEFAULTS.map(([type, field, value]): [string, string, unknown, Spec] => [type, field, value, GATEWAY]),
-  ...CONCORDANCE_DEFAULTS.map(([type, field, value]): [string, string, unknown, Spec] => [type, field, value, CONCORDANCE]),
-];
+/** Every default of a checked type. `spec:diff` reports a changed one. */
+const DEFAULTS = CHECKED.flatMap(([, spec, type]) =>
+  Object.entries(spec.definition(type).properties ?? {})
+    .filter(([, schema]) => "default" in schema)
+    .map(([field, schema]): [string, string, unknown, Spec] => [type, field, schema.default, spec]),
+);
 
 test.each(SENT)("a minimal %s gets the defaults of its type, and no other field", (_, spec, type) => {
   const value = spec.exampleObject(type, "valid-minimal");

@@ -28,7 +28,7 @@ test("a comment concerns nothing, and a new event only itself, unlike a changed 
   expect(concerned(reworded)).toEqual([]);
   const withoutEvent = JSON.parse(JSON.stringify($defs).replaceAll(',{"$ref":"#/$defs/ConversationStarted"}', ""));
   expect(concerned({ $defs: withoutEvent })).toEqual(["conversation.started"]);
-  expect(concerned({ $defs: { ...$defs, ConversationStarted: {} } })).toContain("get_events");
+  expect(concerned({ $defs: { ...$defs, ConversationStarted: {} } })).toContain("events");
 });
 
 test("every test file and check that a change can select exists", async () => {
