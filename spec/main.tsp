@@ -185,7 +185,7 @@ using TypeSpec.JsonSchema;
  * disconnect.
  */
 @service(#{ title: "Diminuendo gateway" })
-@info(#{ version: "1.0.0", license: #{ name: "MIT", identifier: "MIT" }, contact: #{ name: "Diminuendo" } })
+@info(#{ license: #{ name: "MIT", identifier: "MIT" }, contact: #{ name: "Diminuendo" } })
 @server("http://127.0.0.1:8080", "Local gateway")
 @useAuth(BearerAuth)
 @jsonSchema

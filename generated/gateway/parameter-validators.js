@@ -10,9 +10,9 @@ export const SessionsList_query = validate_7c88c8d86a8b;
 export const SessionsCreate_header = validate_8308e4d4dcc9;
 export const SessionsRead_path = validate_cf5f523dbbaa;
 export const SessionsUpdate_path = validate_cf5f523dbbaa;
-export const SessionsUpdate_header = validate_157a5d516afe;
+export const SessionsUpdate_header = validate_b44118eb5ccd;
 export const SessionsDelete_path = validate_cf5f523dbbaa;
-export const SessionsDelete_header = validate_157a5d516afe;
+export const SessionsDelete_header = validate_b44118eb5ccd;
 export const SessionsArchive_path = validate_cf5f523dbbaa;
 export const SessionsArchive_header = validate_8308e4d4dcc9;
 export const SessionsUnarchive_path = validate_cf5f523dbbaa;
@@ -38,6 +38,7 @@ export const SessionsExport_path = validate_cf5f523dbbaa;
 export const SessionsExport_query = validate_ad85f97b2650;
 export const SessionsFork_path = validate_cf5f523dbbaa;
 export const SessionsFork_header = validate_2764cfe11555;
+export const PreparedSessionDiscard_header = validate_8308e4d4dcc9;
 export const TurnsRun_header = validate_2764cfe11555;
 export const ActivityList_query = validate_bc940da415d3;
 export const AgUiThreadsRun_query = validate_c76007ceb55b;
@@ -45,20 +46,29 @@ export const AgUiRun_path = validate_cf5f523dbbaa;
 export const AgUiConnect_path = validate_cf5f523dbbaa;
 export const McpSend_header = validate_6c2ddf562c2e;
 export const SessionInvitationsInvite_path = validate_a47df45ed8e1;
+export const SessionInvitationsInvite_header = validate_8308e4d4dcc9;
 export const SessionInvitationsUninvite_path = validate_a47df45ed8e1;
+export const SessionInvitationsUninvite_header = validate_8308e4d4dcc9;
 export const PrivateSessionsList_query = validate_5e24f24b2cd1;
 export const PrivateSessionsOpen_path = validate_1ba798411507;
+export const PrivateSessionsOpen_header = validate_8308e4d4dcc9;
 export const SessionQueueList_path = validate_cf5f523dbbaa;
 export const SessionQueueUpdate_path = validate_42825f21d4d1;
+export const SessionQueueUpdate_header = validate_8308e4d4dcc9;
 export const SessionQueueWithdraw_path = validate_42825f21d4d1;
+export const SessionQueueWithdraw_header = validate_8308e4d4dcc9;
 export const SessionPausesResume_path = validate_cf5f523dbbaa;
+export const SessionPausesResume_header = validate_8308e4d4dcc9;
 export const SessionPausesStop_path = validate_cf5f523dbbaa;
+export const SessionPausesStop_header = validate_8308e4d4dcc9;
 export const LimitChoicesWrite_path = validate_b27e091cc0bf;
+export const LimitChoicesWrite_header = validate_8308e4d4dcc9;
 export const SessionSettingsRead_path = validate_cf5f523dbbaa;
 export const SessionSettingsUpdate_path = validate_cf5f523dbbaa;
+export const SessionSettingsUpdate_header = validate_8308e4d4dcc9;
 export const SessionValuesRead_path = validate_cf5f523dbbaa;
 export const SessionValuesUpdate_path = validate_cf5f523dbbaa;
-export const SessionValuesUpdate_header = validate_157a5d516afe;
+export const SessionValuesUpdate_header = validate_b44118eb5ccd;
 export const SessionFilesList_path = validate_cf5f523dbbaa;
 export const SessionFilesList_query = validate_16dcf7f340b7;
 export const SessionFilesFind_path = validate_cf5f523dbbaa;
@@ -87,13 +97,14 @@ export const SessionProcessesList_path = validate_cf5f523dbbaa;
 export const SessionProcessesCreate_path = validate_cf5f523dbbaa;
 export const SessionProcessesCreate_header = validate_8308e4d4dcc9;
 export const SessionProcessesDelete_path = validate_8552855161b5;
+export const SessionProcessesDelete_header = validate_8308e4d4dcc9;
 export const RepositoriesList_query = validate_5e24f24b2cd1;
 export const RepositoriesCreate_header = validate_2764cfe11555;
 export const RepositoriesRead_path = validate_0dadffe116eb;
 export const RepositoriesUpdate_path = validate_0dadffe116eb;
-export const RepositoriesUpdate_header = validate_157a5d516afe;
+export const RepositoriesUpdate_header = validate_b44118eb5ccd;
 export const RepositoriesDelete_path = validate_0dadffe116eb;
-export const RepositoriesDelete_header = validate_157a5d516afe;
+export const RepositoriesDelete_header = validate_b44118eb5ccd;
 export const RepositoriesBranches_path = validate_0dadffe116eb;
 export const RepositoriesBranches_query = validate_e0d1329ce249;
 export const RepositoriesUpstream_path = validate_0dadffe116eb;
@@ -103,14 +114,19 @@ export const FoldersList_query = validate_f45417eac608;
 export const RepositorySetupsPropose_path = validate_0dadffe116eb;
 export const RepositorySetupsPropose_query = validate_ea051b9ba54b;
 export const RepositorySetupsStore_path = validate_0dadffe116eb;
+export const RepositorySetupsStore_header = validate_8308e4d4dcc9;
 export const PermissionRulesList_query = validate_5e24f24b2cd1;
 export const PermissionRulesDelete_path = validate_3db02f2111b2;
+export const PermissionRulesDelete_header = validate_8308e4d4dcc9;
 export const SessionHostGrantsRead_path = validate_cf5f523dbbaa;
 export const SessionHostGrantsRead_query = validate_1772a206196c;
 export const SessionHostGrantsCreate_path = validate_cf5f523dbbaa;
+export const SessionHostGrantsCreate_header = validate_8308e4d4dcc9;
 export const SessionHostGrantsDelete_path = validate_3e1f380e9dbb;
+export const SessionHostGrantsDelete_header = validate_8308e4d4dcc9;
 export const HostGrantsList_query = validate_5e24f24b2cd1;
 export const HostGrantsDelete_path = validate_65315d1696b9;
+export const HostGrantsDelete_header = validate_8308e4d4dcc9;
 export const SessionChangesList_path = validate_cf5f523dbbaa;
 export const SessionChangesList_query = validate_a5d7a5d7fa71;
 export const SessionChangesDiff_path = validate_cf5f523dbbaa;
@@ -143,6 +159,7 @@ export const SessionPullRequestsSendFeedback_header = validate_2764cfe11555;
 export const SessionPullRequestsMerge_path = validate_cf5f523dbbaa;
 export const SessionPullRequestsMerge_header = validate_2764cfe11555;
 export const SessionPullRequestsCancelAutoMerge_path = validate_cf5f523dbbaa;
+export const SessionPullRequestsCancelAutoMerge_header = validate_8308e4d4dcc9;
 export const SessionPullRequestsReply_path = validate_cf5f523dbbaa;
 export const SessionPullRequestsReply_header = validate_2764cfe11555;
 export const SessionPullRequestsRequestReview_path = validate_cf5f523dbbaa;
@@ -150,7 +167,9 @@ export const SessionPullRequestsRequestReview_header = validate_2764cfe11555;
 export const SessionPullRequestsRerunChecks_path = validate_cf5f523dbbaa;
 export const SessionPullRequestsRerunChecks_header = validate_2764cfe11555;
 export const SessionPullRequestsDeleteBranch_path = validate_cf5f523dbbaa;
+export const SessionPullRequestsDeleteBranch_header = validate_8308e4d4dcc9;
 export const SessionBranchNamesRename_path = validate_cf5f523dbbaa;
+export const SessionBranchNamesRename_header = validate_8308e4d4dcc9;
 export const ComparisonsCreate_path = validate_cf5f523dbbaa;
 export const ComparisonsCreate_header = validate_2764cfe11555;
 export const ComparisonsEstimate_header = validate_8308e4d4dcc9;
@@ -207,7 +226,7 @@ export const FilesCreate_header = validate_8308e4d4dcc9;
 export const FilesRead_path = validate_3bc30995b4b2;
 export const FilesDelete_path = validate_3bc30995b4b2;
 export const FilesDelete_query = validate_d3d32d78a388;
-export const FilesDelete_header = validate_157a5d516afe;
+export const FilesDelete_header = validate_0de429e02dd2;
 export const FilesRestore_path = validate_3bc30995b4b2;
 export const FilesRestore_header = validate_8308e4d4dcc9;
 export const FilesContent_path = validate_3bc30995b4b2;
@@ -222,7 +241,7 @@ export const UploadsRead_header = validate_b6acbbcc7cab;
 export const UploadsAppend_path = validate_8b0ab07a39ee;
 export const UploadsAppend_header = validate_d5848fcdc966;
 export const UploadsDelete_path = validate_8b0ab07a39ee;
-export const UploadsDelete_header = validate_b6acbbcc7cab;
+export const UploadsDelete_header = validate_6218f1872e06;
 export const AgentsList_query = validate_5e24f24b2cd1;
 export const AgentsRead_path = validate_b27e091cc0bf;
 export const AgentsSettings_path = validate_b27e091cc0bf;
@@ -230,48 +249,56 @@ export const AgentsCheck_path = validate_b27e091cc0bf;
 export const AgentsWrite_path = validate_b27e091cc0bf;
 export const AgentsWrite_header = validate_157a5d516afe;
 export const AgentsDelete_path = validate_b27e091cc0bf;
-export const AgentsDelete_header = validate_157a5d516afe;
+export const AgentsDelete_header = validate_b44118eb5ccd;
 export const AgentSignInsRead_path = validate_4b16e11307dc;
 export const AgentSignInsSendCode_path = validate_4b16e11307dc;
 export const AgentSignInsCancel_path = validate_4b16e11307dc;
 export const AgentProgramsList_query = validate_5e24f24b2cd1;
 export const AgentProgramsReadNewest_path = validate_cf73748c7cc3;
 export const AgentProgramsInstall_path = validate_cf73748c7cc3;
+export const AgentProgramsInstall_header = validate_8308e4d4dcc9;
 export const AgentProgramsReadInstallation_path = validate_cf73748c7cc3;
 export const SessionMcpServersList_path = validate_cf5f523dbbaa;
 export const SessionMcpServersList_query = validate_5e24f24b2cd1;
 export const SessionMcpServersWrite_path = validate_8f036bd2764e;
 export const SessionMcpServersDelete_path = validate_8f036bd2764e;
+export const SessionMcpServersDelete_header = validate_8308e4d4dcc9;
 export const AgentMcpServersList_path = validate_b27e091cc0bf;
 export const AgentMcpServersList_query = validate_5e24f24b2cd1;
 export const AgentMcpServersWrite_path = validate_5457a56e91a3;
 export const AgentMcpServersDelete_path = validate_5457a56e91a3;
+export const AgentMcpServersDelete_header = validate_8308e4d4dcc9;
 export const McpServersList_query = validate_5e24f24b2cd1;
 export const McpServersRead_path = validate_54ff3ede4b54;
 export const McpServersWrite_path = validate_54ff3ede4b54;
 export const McpServersWrite_header = validate_157a5d516afe;
 export const McpServersDelete_path = validate_54ff3ede4b54;
-export const McpServersDelete_header = validate_157a5d516afe;
+export const McpServersDelete_header = validate_b44118eb5ccd;
 export const McpConnectionsList_query = validate_5e24f24b2cd1;
 export const McpConnectionsAuthorize_path = validate_54ff3ede4b54;
 export const McpConnectionsComplete_path = validate_54ff3ede4b54;
 export const McpConnectionsDelete_path = validate_54ff3ede4b54;
-export const MeUpdatePreferences_header = validate_157a5d516afe;
+export const McpConnectionsDelete_header = validate_8308e4d4dcc9;
+export const MeUpdatePreferences_header = validate_b44118eb5ccd;
 export const MeListDevices_query = validate_5e24f24b2cd1;
 export const MeReadDevice_path = validate_0ea276156b60;
 export const MeWriteDevice_path = validate_0ea276156b60;
 export const MeWriteDevice_header = validate_157a5d516afe;
 export const MeDeleteDevice_path = validate_0ea276156b60;
-export const MeDeleteDevice_header = validate_157a5d516afe;
+export const MeDeleteDevice_header = validate_b44118eb5ccd;
 export const UsersReadName_query = validate_a5151f41cbfd;
 export const MembersList_query = validate_5e24f24b2cd1;
+export const MembersCreate_header = validate_8308e4d4dcc9;
 export const MembersRead_path = validate_a5151f41cbfd;
 export const MembersUpdate_path = validate_a5151f41cbfd;
+export const MembersUpdate_header = validate_8308e4d4dcc9;
 export const MembersListHoldings_path = validate_a5151f41cbfd;
 export const MembersListHoldings_query = validate_5e24f24b2cd1;
 export const MembersDelete_path = validate_a5151f41cbfd;
 export const MembersDelete_query = validate_0e0d7338015b;
+export const MembersDelete_header = validate_8308e4d4dcc9;
 export const MembersErase_path = validate_a5151f41cbfd;
+export const MembersErase_header = validate_8308e4d4dcc9;
 export const NotificationsReplace_header = validate_157a5d516afe;
 export const NotificationsTest_header = validate_8308e4d4dcc9;
 export const InboxList_query = validate_f97509d57667;
@@ -280,24 +307,28 @@ export const InboxRead_header = validate_8308e4d4dcc9;
 export const InboxArchive_path = validate_663d99e78f13;
 export const InboxArchive_header = validate_8308e4d4dcc9;
 export const InboxReadAll_header = validate_8308e4d4dcc9;
-export const TenantSettingsUpdate_header = validate_157a5d516afe;
+export const TenantSettingsUpdate_header = validate_b44118eb5ccd;
+export const RetentionPreview_header = validate_8308e4d4dcc9;
 export const RetentionPreviewAutomation_path = validate_120bbeb4eaa7;
+export const RetentionPreviewAutomation_header = validate_8308e4d4dcc9;
 export const ProjectsList_query = validate_5e24f24b2cd1;
 export const ProjectsCreate_header = validate_8308e4d4dcc9;
 export const ProjectsRead_path = validate_6ea5107fea2f;
 export const ProjectsUpdate_path = validate_6ea5107fea2f;
-export const ProjectsUpdate_header = validate_157a5d516afe;
+export const ProjectsUpdate_header = validate_b44118eb5ccd;
 export const ProjectsDelete_path = validate_6ea5107fea2f;
-export const ProjectsDelete_header = validate_157a5d516afe;
+export const ProjectsDelete_header = validate_b44118eb5ccd;
 export const RoomsList_query = validate_5e24f24b2cd1;
 export const RoomsCreate_header = validate_8308e4d4dcc9;
 export const RoomsRead_path = validate_076d3c333d0e;
 export const RoomsUpdate_path = validate_076d3c333d0e;
-export const RoomsUpdate_header = validate_157a5d516afe;
+export const RoomsUpdate_header = validate_b44118eb5ccd;
 export const RoomsDelete_path = validate_076d3c333d0e;
-export const RoomsDelete_header = validate_157a5d516afe;
+export const RoomsDelete_header = validate_b44118eb5ccd;
 export const RoomsInvite_path = validate_201a71a102ad;
+export const RoomsInvite_header = validate_8308e4d4dcc9;
 export const RoomsUninvite_path = validate_201a71a102ad;
+export const RoomsUninvite_header = validate_8308e4d4dcc9;
 export const RoomsParticipants_path = validate_076d3c333d0e;
 export const RoomsParticipants_query = validate_5e24f24b2cd1;
 export const RoomsEvents_path = validate_8b95c064b33d;
@@ -305,19 +336,20 @@ export const RoomsEvents_query = validate_d98907615135;
 export const RoomsEvents_header = validate_5c0884a5164a;
 export const RoomsTrigger_path = validate_8b95c064b33d;
 export const RoomsTrigger_header = validate_8308e4d4dcc9;
+export const RoomTokensRevoke_header = validate_8308e4d4dcc9;
 export const ApiKeysList_query = validate_5e24f24b2cd1;
 export const ApiKeysRead_path = validate_539c7cf55952;
 export const ApiKeysUpdate_path = validate_539c7cf55952;
-export const ApiKeysUpdate_header = validate_157a5d516afe;
+export const ApiKeysUpdate_header = validate_b44118eb5ccd;
 export const ApiKeysDelete_path = validate_539c7cf55952;
-export const ApiKeysDelete_header = validate_157a5d516afe;
+export const ApiKeysDelete_header = validate_b44118eb5ccd;
 export const ApiKeysRotate_path = validate_539c7cf55952;
 export const RolesList_query = validate_5e24f24b2cd1;
 export const RolesRead_path = validate_3195a61dff0b;
 export const RolesWrite_path = validate_3195a61dff0b;
-export const RolesWrite_header = validate_157a5d516afe;
+export const RolesWrite_header = validate_b44118eb5ccd;
 export const RolesDelete_path = validate_3195a61dff0b;
-export const RolesDelete_header = validate_157a5d516afe;
+export const RolesDelete_header = validate_b44118eb5ccd;
 export const JobsList_query = validate_ad2ad47c290a;
 export const JobsRead_path = validate_d8b0d65b16d6;
 export const JobsCancel_path = validate_d8b0d65b16d6;
@@ -329,9 +361,9 @@ export const SkillsList_query = validate_4d47f0eb5273;
 export const SkillsCreate_header = validate_8308e4d4dcc9;
 export const SkillsRead_path = validate_cb6f119925d4;
 export const SkillsReplace_path = validate_cb6f119925d4;
-export const SkillsReplace_header = validate_157a5d516afe;
+export const SkillsReplace_header = validate_0de429e02dd2;
 export const SkillsDelete_path = validate_cb6f119925d4;
-export const SkillsDelete_header = validate_157a5d516afe;
+export const SkillsDelete_header = validate_b44118eb5ccd;
 export const SkillsContent_path = validate_cb6f119925d4;
 export const SkillsEnable_path = validate_cb6f119925d4;
 export const SkillsEnable_header = validate_8308e4d4dcc9;
@@ -346,48 +378,53 @@ export const SignInProvidersRead_path = validate_0fdad8716b01;
 export const SignInProvidersWrite_path = validate_0fdad8716b01;
 export const SignInProvidersWrite_header = validate_157a5d516afe;
 export const SignInProvidersDelete_path = validate_0fdad8716b01;
-export const SignInProvidersDelete_header = validate_157a5d516afe;
+export const SignInProvidersDelete_header = validate_b44118eb5ccd;
 export const DirectoriesRead_path = validate_0fdad8716b01;
 export const DirectoriesWrite_path = validate_0fdad8716b01;
-export const DirectoriesWrite_header = validate_157a5d516afe;
+export const DirectoriesWrite_header = validate_b44118eb5ccd;
 export const DirectoriesCreateToken_path = validate_0fdad8716b01;
 export const DirectoriesDeleteToken_path = validate_0fdad8716b01;
+export const DirectoriesDeleteToken_header = validate_8308e4d4dcc9;
 export const CredentialsList_query = validate_5e24f24b2cd1;
 export const CredentialsRead_path = validate_cf9ad160099a;
 export const CredentialsWrite_path = validate_cf9ad160099a;
 export const CredentialsWrite_header = validate_157a5d516afe;
 export const CredentialsRotate_header = validate_8308e4d4dcc9;
 export const CredentialsDelete_path = validate_cf9ad160099a;
-export const CredentialsDelete_header = validate_157a5d516afe;
+export const CredentialsDelete_header = validate_b44118eb5ccd;
 export const PersonalCredentialsList_query = validate_5e24f24b2cd1;
 export const PersonalCredentialsRead_path = validate_cf9ad160099a;
 export const PersonalCredentialsWrite_path = validate_cf9ad160099a;
 export const PersonalCredentialsWrite_header = validate_157a5d516afe;
 export const PersonalCredentialsDelete_path = validate_cf9ad160099a;
-export const PersonalCredentialsDelete_header = validate_157a5d516afe;
+export const PersonalCredentialsDelete_header = validate_b44118eb5ccd;
 export const PersonalSignInsRead_path = validate_4b16e11307dc;
 export const PersonalSignInsSendCode_path = validate_4b16e11307dc;
 export const PersonalSignInsCancel_path = validate_4b16e11307dc;
 export const PersonalSignedInAgentsList_query = validate_5e24f24b2cd1;
 export const PersonalSignedInAgentsDelete_path = validate_b27e091cc0bf;
+export const PersonalSignedInAgentsDelete_header = validate_8308e4d4dcc9;
 export const SignedInAgentsList_query = validate_5e24f24b2cd1;
 export const SignedInAgentsDelete_path = validate_b27e091cc0bf;
+export const SignedInAgentsDelete_header = validate_8308e4d4dcc9;
 export const SignedInAgentsClaim_path = validate_b27e091cc0bf;
+export const SignedInAgentsClaim_header = validate_8308e4d4dcc9;
 export const InvitationsList_query = validate_5e24f24b2cd1;
 export const InvitationsDelete_path = validate_3a2c85be3395;
+export const InvitationsDelete_header = validate_8308e4d4dcc9;
 export const InvitationsAccept_path = validate_3a2c85be3395;
 export const IntegrationsList_query = validate_5e24f24b2cd1;
 export const IntegrationsRead_path = validate_a918a8ff6d84;
 export const IntegrationsWrite_path = validate_a918a8ff6d84;
 export const IntegrationsWrite_header = validate_157a5d516afe;
 export const IntegrationsDelete_path = validate_a918a8ff6d84;
-export const IntegrationsDelete_header = validate_157a5d516afe;
+export const IntegrationsDelete_header = validate_b44118eb5ccd;
 export const WebhooksList_query = validate_5e24f24b2cd1;
 export const WebhooksRead_path = validate_c6cc5120dc81;
 export const WebhooksUpdate_path = validate_c6cc5120dc81;
-export const WebhooksUpdate_header = validate_157a5d516afe;
+export const WebhooksUpdate_header = validate_b44118eb5ccd;
 export const WebhooksDelete_path = validate_c6cc5120dc81;
-export const WebhooksDelete_header = validate_157a5d516afe;
+export const WebhooksDelete_header = validate_b44118eb5ccd;
 export const WebhooksTest_path = validate_c6cc5120dc81;
 export const WebhooksTest_header = validate_8308e4d4dcc9;
 export const WebhooksRotateSecret_path = validate_c6cc5120dc81;
@@ -399,7 +436,7 @@ export const TenantsList_query = validate_873eb0d3658d;
 export const TenantsCreate_header = validate_8308e4d4dcc9;
 export const TenantsRead_path = validate_560c9a95e14e;
 export const TenantsUpdate_path = validate_560c9a95e14e;
-export const TenantsUpdate_header = validate_157a5d516afe;
+export const TenantsUpdate_header = validate_b44118eb5ccd;
 export const TenantsInvite_path = validate_560c9a95e14e;
 export const TenantsSuspend_path = validate_560c9a95e14e;
 export const TenantsSuspend_header = validate_8308e4d4dcc9;
@@ -409,7 +446,7 @@ export const TenantsArchive_path = validate_560c9a95e14e;
 export const TenantsArchive_header = validate_8308e4d4dcc9;
 export const TenantsPurge_path = validate_560c9a95e14e;
 export const TenantsPurge_header = validate_8308e4d4dcc9;
-export const FlagsWrite_header = validate_157a5d516afe;
+export const FlagsWrite_header = validate_b44118eb5ccd;
 export const GatewaysList_query = validate_5e24f24b2cd1;
 export const GatewaysRead_path = validate_5cd349166079;
 export const GatewaysDrain_path = validate_5cd349166079;
@@ -427,14 +464,15 @@ export const BillingExport_query = validate_b3544b7ac123;
 export const BillingUsage_query = validate_2528b1f7cba5;
 export const BillingOwnUsage_query = validate_2528b1f7cba5;
 export const BillingGrant_header = validate_8308e4d4dcc9;
-export const BillingWriteBudget_header = validate_157a5d516afe;
+export const BillingWriteBudget_header = validate_b44118eb5ccd;
 export const AutomationsList_query = validate_5e24f24b2cd1;
 export const AutomationsCreate_header = validate_8308e4d4dcc9;
+export const AutomationsPreview_header = validate_8308e4d4dcc9;
 export const AutomationsRead_path = validate_120bbeb4eaa7;
 export const AutomationsUpdate_path = validate_120bbeb4eaa7;
 export const AutomationsUpdate_header = validate_157a5d516afe;
 export const AutomationsDelete_path = validate_120bbeb4eaa7;
-export const AutomationsDelete_header = validate_157a5d516afe;
+export const AutomationsDelete_header = validate_b44118eb5ccd;
 export const AutomationsRun_path = validate_120bbeb4eaa7;
 export const AutomationsRun_header = validate_8308e4d4dcc9;
 export const AutomationsPause_path = validate_120bbeb4eaa7;
@@ -481,6 +519,7 @@ export const GithubCreatePullRequest_path = validate_8faae36bfff6;
 export const GithubCreatePullRequest_header = validate_8308e4d4dcc9;
 export const PairedDevicesList_query = validate_5e24f24b2cd1;
 export const PairedDevicesDelete_path = validate_3e9a3318995d;
+export const PairedDevicesDelete_header = validate_8308e4d4dcc9;
 
 const func_0044e423799d = codePoints;
 
@@ -929,6 +968,129 @@ return false;
 }
 }
 validate_0dadffe116eb.errors = vErrors;
+return errors === 0;
+}
+
+function validate_0de429e02dd2(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data["idempotency-key"] !== undefined){
+let data0 = data["idempotency-key"];
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_0de429e02dd2.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["idempotency-key"] = coerced0;
+}
+}
+}
+if(errors === _errs1){
+if(typeof data0 === "string"){
+if(data0.length > 255 && func_0044e423799d(data0) > 255){
+validate_0de429e02dd2.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data0.length < 1){
+validate_0de429e02dd2.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["if-match"] !== undefined){
+let data1 = data["if-match"];
+const _errs3 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate_0de429e02dd2.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["if-match"] = coerced1;
+}
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["if-none-match"] !== undefined){
+let data2 = data["if-none-match"];
+const _errs5 = errors;
+if(typeof data2 !== "string"){
+let dataType2 = typeof data2;
+let coerced2 = undefined;
+if(!(coerced2 !== undefined)){
+if(dataType2 == "number" || dataType2 == "boolean"){
+coerced2 = "" + data2;
+}
+else if(data2 === null){
+coerced2 = "";
+}
+else {
+validate_0de429e02dd2.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced2 !== undefined){
+data2 = coerced2;
+if(data !== undefined){
+data["if-none-match"] = coerced2;
+}
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate_0de429e02dd2.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_0de429e02dd2.errors = vErrors;
 return errors === 0;
 }
 
@@ -5999,6 +6161,97 @@ validate_5e24f24b2cd1.errors = vErrors;
 return errors === 0;
 }
 
+function validate_6218f1872e06(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data["tus-resumable"] !== undefined){
+let data0 = data["tus-resumable"];
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_6218f1872e06.errors = [{instancePath:instancePath+"/tus-resumable",schemaPath:"#/properties/tus-resumable/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["tus-resumable"] = coerced0;
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["idempotency-key"] !== undefined){
+let data1 = data["idempotency-key"];
+const _errs3 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate_6218f1872e06.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["idempotency-key"] = coerced1;
+}
+}
+}
+if(errors === _errs3){
+if(typeof data1 === "string"){
+if(data1.length > 255 && func_0044e423799d(data1) > 255){
+validate_6218f1872e06.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate_6218f1872e06.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+else {
+validate_6218f1872e06.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_6218f1872e06.errors = vErrors;
+return errors === 0;
+}
+
 function validate_65315d1696b9(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -10105,6 +10358,129 @@ return false;
 }
 }
 validate_b3544b7ac123.errors = vErrors;
+return errors === 0;
+}
+
+function validate_b44118eb5ccd(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data["if-match"] !== undefined){
+let data0 = data["if-match"];
+const _errs1 = errors;
+if(typeof data0 !== "string"){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 == "number" || dataType0 == "boolean"){
+coerced0 = "" + data0;
+}
+else if(data0 === null){
+coerced0 = "";
+}
+else {
+validate_b44118eb5ccd.errors = [{instancePath:instancePath+"/if-match",schemaPath:"#/properties/if-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["if-match"] = coerced0;
+}
+}
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["if-none-match"] !== undefined){
+let data1 = data["if-none-match"];
+const _errs3 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate_b44118eb5ccd.errors = [{instancePath:instancePath+"/if-none-match",schemaPath:"#/properties/if-none-match/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["if-none-match"] = coerced1;
+}
+}
+}
+var valid0 = _errs3 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data["idempotency-key"] !== undefined){
+let data2 = data["idempotency-key"];
+const _errs5 = errors;
+if(typeof data2 !== "string"){
+let dataType2 = typeof data2;
+let coerced2 = undefined;
+if(!(coerced2 !== undefined)){
+if(dataType2 == "number" || dataType2 == "boolean"){
+coerced2 = "" + data2;
+}
+else if(data2 === null){
+coerced2 = "";
+}
+else {
+validate_b44118eb5ccd.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced2 !== undefined){
+data2 = coerced2;
+if(data !== undefined){
+data["idempotency-key"] = coerced2;
+}
+}
+}
+if(errors === _errs5){
+if(typeof data2 === "string"){
+if(data2.length > 255 && func_0044e423799d(data2) > 255){
+validate_b44118eb5ccd.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+return false;
+}
+else {
+if(data2.length < 1){
+validate_b44118eb5ccd.errors = [{instancePath:instancePath+"/idempotency-key",schemaPath:"#/properties/idempotency-key/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate_b44118eb5ccd.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_b44118eb5ccd.errors = vErrors;
 return errors === 0;
 }
 

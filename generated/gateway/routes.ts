@@ -4123,6 +4123,7 @@ export const ROUTES: readonly RouteRow[] = [
     stepUp: false,
     forOperators: false,
     forVisitors: false,
+    memberFields: [],
     requestClass: "read",
     sessionScoped: false,
     idempotent: false,

@@ -1,6 +1,6 @@
 // Generated from spec/rest/*.tsp by `npm run generate`. Do not edit.
 
-import type { Answer, RequestOptions, RestCaller, RestFiles, RestPages } from "../rest/rest-caller.ts";
+import type { Answer, RequestOptions, RestCaller, RestFiles, RestPages, WaitOptions } from "../rest/rest-caller.ts";
 
 import type {
   AcceptedInvitation,
@@ -460,7 +460,7 @@ export interface SessionsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewSession;
@@ -476,6 +476,12 @@ export interface SessionsUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: SessionPatch;
 }
 
@@ -485,6 +491,12 @@ export interface SessionsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SessionsArchiveParams {
@@ -492,7 +504,7 @@ export interface SessionsArchiveParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -502,7 +514,7 @@ export interface SessionsUnarchiveParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -520,7 +532,7 @@ export interface SessionsRunTurnParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewTurn;
@@ -531,7 +543,7 @@ export interface SessionsStopParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -541,7 +553,7 @@ export interface SessionsSteerParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: Guidance;
@@ -552,7 +564,7 @@ export interface SessionsAnswerParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewAnswer;
@@ -563,7 +575,7 @@ export interface SessionsRewindParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: Rewind;
@@ -574,7 +586,7 @@ export interface SessionsRestoreFileParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: FileVersion;
@@ -608,7 +620,7 @@ export interface SessionsForkParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: Fork;
@@ -618,13 +630,20 @@ export interface PreparedSessionPrepareParams {
   readonly body: NewSession;
 }
 
-export type PreparedSessionDiscardParams = Record<never, never>;
+export interface PreparedSessionDiscardParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
+}
 
 export interface TurnsRunParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   /**
@@ -680,12 +699,24 @@ export interface SessionInvitationsInviteParams {
   readonly sessionId: SessionId;
   /** ID or email address of the member. */
   readonly userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SessionInvitationsUninviteParams {
   readonly sessionId: SessionId;
   /** ID or email address of the member. */
   readonly userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface PrivateSessionsListParams {
@@ -698,6 +729,12 @@ export interface PrivateSessionsListParams {
 export interface PrivateSessionsOpenParams {
   /** ID of the session. */
   readonly privateSessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SessionQueueListParams {
@@ -707,25 +744,55 @@ export interface SessionQueueListParams {
 export interface SessionQueueUpdateParams {
   readonly sessionId: SessionId;
   readonly turnId: TurnId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: QueuedTurnPatch;
 }
 
 export interface SessionQueueWithdrawParams {
   readonly sessionId: SessionId;
   readonly turnId: TurnId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SessionPausesResumeParams {
   readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: PauseEnd;
 }
 
 export interface SessionPausesStopParams {
   readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface LimitChoicesWriteParams {
   readonly agentType: AgentType;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: LimitChoice;
 }
 
@@ -735,6 +802,12 @@ export interface SessionSettingsReadParams {
 
 export interface SessionSettingsUpdateParams {
   readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: AgentSettingsPatch;
 }
 
@@ -748,6 +821,12 @@ export interface SessionValuesUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: SessionValueSet;
 }
 
@@ -830,7 +909,7 @@ export interface SessionConversationsStartParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewConversation;
@@ -841,7 +920,7 @@ export interface SessionConversationsSummarizeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -860,7 +939,7 @@ export interface SessionProcessesCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewSessionProcess;
@@ -869,6 +948,12 @@ export interface SessionProcessesCreateParams {
 export interface SessionProcessesDeleteParams {
   readonly sessionId: SessionId;
   readonly processId: ProcessId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface RepositoriesListParams {
@@ -882,7 +967,7 @@ export interface RepositoriesCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewRepository;
@@ -898,6 +983,12 @@ export interface RepositoriesUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: RepositoryPatch;
 }
 
@@ -907,6 +998,12 @@ export interface RepositoriesDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface RepositoriesBranchesParams {
@@ -955,6 +1052,12 @@ export interface RepositorySetupsProposeParams {
 
 export interface RepositorySetupsStoreParams {
   readonly repositoryId: RepositoryId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface PermissionRulesListParams {
@@ -967,6 +1070,12 @@ export interface PermissionRulesListParams {
 export interface PermissionRulesDeleteParams {
   /** ID of the rule. */
   readonly ruleId: Uuid;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SessionHostGrantsReadParams {
@@ -977,6 +1086,12 @@ export interface SessionHostGrantsReadParams {
 
 export interface SessionHostGrantsCreateParams {
   readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: NewHostGrant;
 }
 
@@ -984,6 +1099,12 @@ export interface SessionHostGrantsDeleteParams {
   readonly sessionId: SessionId;
   /** ID of the grant. */
   readonly grantId: Uuid;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface HostGrantsListParams {
@@ -996,6 +1117,12 @@ export interface HostGrantsListParams {
 export interface HostGrantsDeleteParams {
   /** ID of the grant. */
   readonly grantId: Uuid;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SessionChangesListParams {
@@ -1053,7 +1180,7 @@ export interface SessionCommitsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewCommit;
@@ -1064,7 +1191,7 @@ export interface SessionCommitsDeliverParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewDelivery;
@@ -1075,7 +1202,7 @@ export interface SessionDraftsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewDraft;
@@ -1094,7 +1221,7 @@ export interface SessionBranchUpdateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewBranchUpdate;
@@ -1105,7 +1232,7 @@ export interface SessionDiscardsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewDiscard;
@@ -1117,7 +1244,7 @@ export interface SessionDiscardsUndoParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewUndo;
@@ -1132,7 +1259,7 @@ export interface SessionPullRequestsPushParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewPush;
@@ -1147,7 +1274,7 @@ export interface SessionPullRequestsProposeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: PullRequestProposal;
@@ -1162,7 +1289,7 @@ export interface SessionPullRequestsSendFeedbackParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: FeedbackSelection;
@@ -1173,7 +1300,7 @@ export interface SessionPullRequestsMergeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: PullRequestMerge;
@@ -1181,6 +1308,12 @@ export interface SessionPullRequestsMergeParams {
 
 export interface SessionPullRequestsCancelAutoMergeParams {
   readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SessionPullRequestsReplyParams {
@@ -1188,7 +1321,7 @@ export interface SessionPullRequestsReplyParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: ThreadReply;
@@ -1199,7 +1332,7 @@ export interface SessionPullRequestsRequestReviewParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: ReviewerSelection;
@@ -1210,7 +1343,7 @@ export interface SessionPullRequestsRerunChecksParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: CheckSelection;
@@ -1218,10 +1351,22 @@ export interface SessionPullRequestsRerunChecksParams {
 
 export interface SessionPullRequestsDeleteBranchParams {
   readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SessionBranchNamesRenameParams {
   readonly sessionId: SessionId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: BranchName;
 }
 
@@ -1230,7 +1375,7 @@ export interface ComparisonsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewComparison;
@@ -1240,7 +1385,7 @@ export interface ComparisonsEstimateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: ComparisonEstimateRequest;
@@ -1295,7 +1440,7 @@ export interface ComparisonsFeedbackParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: AttemptReference;
@@ -1306,7 +1451,7 @@ export interface ComparisonsRetestParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1316,7 +1461,7 @@ export interface ComparisonsKeepParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: AttemptReference;
@@ -1327,7 +1472,7 @@ export interface ComparisonsStopParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1337,7 +1482,7 @@ export interface ReviewsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewReview;
@@ -1370,7 +1515,7 @@ export interface ReviewsSendParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: FindingsToSend;
@@ -1382,7 +1527,7 @@ export interface ReviewsDismissParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: FindingsToDismiss;
@@ -1394,7 +1539,7 @@ export interface ReviewsRetestParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1405,7 +1550,7 @@ export interface ReviewsStopParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1415,7 +1560,7 @@ export interface SessionTestsRunParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1429,7 +1574,7 @@ export interface LandingsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewLanding;
@@ -1459,7 +1604,7 @@ export interface LandingsApproveParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: LandingApproval;
@@ -1471,7 +1616,7 @@ export interface LandingsRejectParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: LandingRejection;
@@ -1483,7 +1628,7 @@ export interface LandingsReviewParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: LandingReview;
@@ -1495,7 +1640,7 @@ export interface LandingsRetryParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1506,7 +1651,7 @@ export interface LandingsStopParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1526,7 +1671,7 @@ export interface FilesCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   /** Keep the files visible to others, even if their first use is in a private session. */
@@ -1546,6 +1691,12 @@ export interface FilesReadParams {
 
 export interface FilesDeleteParams {
   readonly fileId: FileId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
@@ -1559,7 +1710,7 @@ export interface FilesRestoreParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1605,7 +1756,7 @@ export interface UploadsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   /** Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`. */
@@ -1640,6 +1791,12 @@ export interface UploadsDeleteParams {
   readonly uploadId: FileId;
   /** Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`. */
   readonly tusResumable?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface AgentsListParams {
@@ -1676,6 +1833,12 @@ export interface AgentsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface AgentSignInsStartParams {
@@ -1713,7 +1876,18 @@ export interface AgentProgramsReadNewestParams {
 export interface AgentProgramsInstallParams {
   /** The `id` of a listed program, for example `claude-code`. */
   readonly programId: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: AgentProgramVersion;
+}
+
+export interface AgentProgramsReadInstallationParams {
+  /** The `id` of a listed program, for example `claude-code`. */
+  readonly programId: string;
 }
 
 export interface ModelListsCreateParams {
@@ -1737,6 +1911,12 @@ export interface SessionMcpServersWriteParams {
 export interface SessionMcpServersDeleteParams {
   readonly sessionId: SessionId;
   readonly name: McpServerName;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface AgentMcpServersListParams {
@@ -1756,6 +1936,12 @@ export interface AgentMcpServersWriteParams {
 export interface AgentMcpServersDeleteParams {
   readonly agentType: AgentType;
   readonly name: McpServerName;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface McpServersListParams {
@@ -1784,6 +1970,12 @@ export interface McpServersDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface McpConnectionsListParams {
@@ -1804,6 +1996,12 @@ export interface McpConnectionsCompleteParams {
 
 export interface McpConnectionsDeleteParams {
   readonly name: McpServerName;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export type MeReadParams = Record<never, never>;
@@ -1815,6 +2013,12 @@ export interface MeUpdatePreferencesParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: PreferencesPatch;
 }
 
@@ -1844,6 +2048,12 @@ export interface MeDeleteDeviceParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface UsersReadNameParams {
@@ -1859,6 +2069,12 @@ export interface MembersListParams {
 }
 
 export interface MembersCreateParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: NewMember;
 }
 
@@ -1868,6 +2084,12 @@ export interface MembersReadParams {
 
 export interface MembersUpdateParams {
   readonly userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: MemberPatch;
 }
 
@@ -1886,10 +2108,22 @@ export interface MembersDeleteParams {
    * else the owner who joined first.
    */
   readonly successor?: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface MembersEraseParams {
   readonly userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export type NotificationsReadParams = Record<never, never>;
@@ -1908,7 +2142,7 @@ export interface NotificationsTestParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NotificationTest;
@@ -1928,7 +2162,7 @@ export interface InboxReadParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1938,7 +2172,7 @@ export interface InboxArchiveParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1947,7 +2181,7 @@ export interface InboxReadAllParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -1959,15 +2193,33 @@ export interface TenantSettingsUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: SettingsPatch;
 }
 
 export interface RetentionPreviewParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: RetentionPreviewRequest;
 }
 
 export interface RetentionPreviewAutomationParams {
   readonly automationId: AutomationId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: RetentionPreviewRequest;
 }
 
@@ -1982,7 +2234,7 @@ export interface ProjectsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewProject;
@@ -1998,6 +2250,12 @@ export interface ProjectsUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: ProjectPatch;
 }
 
@@ -2007,6 +2265,12 @@ export interface ProjectsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface RoomsListParams {
@@ -2020,7 +2284,7 @@ export interface RoomsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewRoom;
@@ -2036,6 +2300,12 @@ export interface RoomsUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: RoomPatch;
 }
 
@@ -2045,16 +2315,34 @@ export interface RoomsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface RoomsInviteParams {
   readonly roomId: RoomId;
   readonly userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface RoomsUninviteParams {
   readonly roomId: RoomId;
   readonly userId: UserId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface RoomsParticipantsParams {
@@ -2093,7 +2381,7 @@ export interface RoomsTriggerParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewRoomEvent;
@@ -2104,6 +2392,12 @@ export interface RoomTokensCreateParams {
 }
 
 export interface RoomTokensRevokeParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: RoomTokenRevocation;
 }
 
@@ -2128,6 +2422,12 @@ export interface ApiKeysUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: ApiKeyPatch;
 }
 
@@ -2137,6 +2437,12 @@ export interface ApiKeysDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface ApiKeysRotateParams {
@@ -2161,6 +2467,12 @@ export interface RolesWriteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: NewRole;
 }
 
@@ -2170,6 +2482,12 @@ export interface RolesDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface JobsListParams {
@@ -2192,7 +2510,7 @@ export interface JobsCancelParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2202,7 +2520,7 @@ export interface JobsRetryParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2211,7 +2529,7 @@ export interface JobsRetryAllParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: JobRetry;
@@ -2232,7 +2550,7 @@ export interface SkillsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   /** The files, or a form that contains them. The name of a `Blob` is `blob`; use a `File` to name it. */
@@ -2245,6 +2563,12 @@ export interface SkillsReadParams {
 
 export interface SkillsReplaceParams {
   readonly skillId: SkillId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   /** The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since. */
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
@@ -2259,6 +2583,12 @@ export interface SkillsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SkillsContentParams {
@@ -2270,7 +2600,7 @@ export interface SkillsEnableParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: SkillScope;
@@ -2281,7 +2611,7 @@ export interface SkillsDisableParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: SkillScope;
@@ -2292,7 +2622,7 @@ export interface SkillsResetParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: SkillScope;
@@ -2378,6 +2708,12 @@ export interface SignInProvidersDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface DirectoriesReadParams {
@@ -2390,6 +2726,12 @@ export interface DirectoriesWriteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: DirectoryRules;
 }
 
@@ -2399,6 +2741,12 @@ export interface DirectoriesCreateTokenParams {
 
 export interface DirectoriesDeleteTokenParams {
   readonly name: SignInProviderName;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface CredentialsListParams {
@@ -2425,7 +2773,7 @@ export interface CredentialsRotateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewKeyRotation;
@@ -2437,6 +2785,12 @@ export interface CredentialsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface PersonalCredentialsListParams {
@@ -2465,6 +2819,12 @@ export interface PersonalCredentialsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface PersonalSignInsStartParams {
@@ -2496,6 +2856,12 @@ export interface PersonalSignedInAgentsListParams {
 
 export interface PersonalSignedInAgentsDeleteParams {
   readonly agentType: AgentType;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SignedInAgentsListParams {
@@ -2507,10 +2873,22 @@ export interface SignedInAgentsListParams {
 
 export interface SignedInAgentsDeleteParams {
   readonly agentType: AgentType;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface SignedInAgentsClaimParams {
   readonly agentType: AgentType;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface InvitationsListParams {
@@ -2526,6 +2904,12 @@ export interface InvitationsCreateParams {
 
 export interface InvitationsDeleteParams {
   readonly invitationId: InvitationId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface InvitationsAcceptParams {
@@ -2559,6 +2943,12 @@ export interface IntegrationsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface WebhooksListParams {
@@ -2582,6 +2972,12 @@ export interface WebhooksUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: WebhookPatch;
 }
 
@@ -2591,6 +2987,12 @@ export interface WebhooksDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface WebhooksTestParams {
@@ -2598,7 +3000,7 @@ export interface WebhooksTestParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2623,7 +3025,7 @@ export interface WebhooksRedeliverParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2641,7 +3043,7 @@ export interface TenantsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewTenant;
@@ -2657,6 +3059,12 @@ export interface TenantsUpdateParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: TenantPatch;
 }
 
@@ -2669,7 +3077,7 @@ export interface TenantsSuspendParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2679,7 +3087,7 @@ export interface TenantsResumeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2689,7 +3097,7 @@ export interface TenantsArchiveParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2699,7 +3107,7 @@ export interface TenantsPurgeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: TenantPurge;
@@ -2714,6 +3122,12 @@ export interface FlagsWriteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: FlagSet;
 }
 
@@ -2737,7 +3151,7 @@ export interface GatewaysDrainParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2777,7 +3191,7 @@ export interface StorageFreeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: StorageToFree;
@@ -2850,7 +3264,7 @@ export interface BillingGrantParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewGrant;
@@ -2863,6 +3277,12 @@ export interface BillingWriteBudgetParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: Budget;
 }
 
@@ -2877,13 +3297,19 @@ export interface AutomationsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewAutomation;
 }
 
 export interface AutomationsPreviewParams {
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
   readonly body: TriggerPreview;
 }
 
@@ -2906,6 +3332,12 @@ export interface AutomationsDeleteParams {
   readonly ifMatch?: string;
   /** `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`. */
   readonly ifNoneMatch?: string;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export interface AutomationsRunParams {
@@ -2913,7 +3345,7 @@ export interface AutomationsRunParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2923,7 +3355,7 @@ export interface AutomationsPauseParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2933,7 +3365,7 @@ export interface AutomationsResumeParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2965,7 +3397,7 @@ export interface AutomationRunsCancelParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2975,7 +3407,7 @@ export interface AutomationRunsRetryParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
 }
@@ -2986,7 +3418,7 @@ export interface AutomationRunStepsDecideParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: StepDecision;
@@ -3003,7 +3435,7 @@ export interface ExportsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewExport;
@@ -3032,7 +3464,7 @@ export interface ImportsCreateParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewImport;
@@ -3085,7 +3517,7 @@ export interface GithubCreateIssueParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewGithubIssue;
@@ -3114,7 +3546,7 @@ export interface GithubCommentParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewGithubComment;
@@ -3137,7 +3569,7 @@ export interface GithubCreatePullRequestParams {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
    * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-   * different request, or if the first request is still being processed.
+   * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
   readonly body: NewGithubPullRequest;
@@ -3156,6 +3588,12 @@ export interface PairedDevicesListParams {
 
 export interface PairedDevicesDeleteParams {
   readonly pairedDeviceId: PairedDeviceId;
+  /**
+   * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+   * with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+   * different request, or, with `Retry-After`, if the first request is still being processed.
+   */
+  readonly idempotencyKey?: string;
 }
 
 export type OperationsHealthParams = Record<never, never>;
@@ -3268,7 +3706,7 @@ export class SessionsRest {
    * Requires `session:write`. `PATCH /api/v1/sessions/{sessionId}`.
    */
   update(input: SessionsUpdateParams, options?: RequestOptions): Promise<Answer<Session>> {
-    return this.#rest.request<Session>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Session>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -3277,7 +3715,7 @@ export class SessionsRest {
    * Requires `session:delete`. `DELETE /api/v1/sessions/{sessionId}`.
    */
   delete(input: SessionsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -3439,7 +3877,7 @@ export class PreparedSessionRest {
    * Requires `session:create`. `DELETE /api/v1/prepared-session`.
    */
   discard(input: PreparedSessionDiscardParams = {}, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/prepared-session","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/prepared-session","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -3636,7 +4074,7 @@ export class SessionInvitationsRest {
    * Requires `session:write`. `PUT /api/v1/sessions/{sessionId}/members/{userId}`.
    */
   invite(input: SessionInvitationsInviteParams, options?: RequestOptions): Promise<Answer<Session>> {
-    return this.#rest.request<Session>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/members/{userId}","body":"json"}, input, options);
+    return this.#rest.request<Session>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/members/{userId}","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -3646,7 +4084,7 @@ export class SessionInvitationsRest {
    * Requires `session:read`. `DELETE /api/v1/sessions/{sessionId}/members/{userId}`.
    */
   uninvite(input: SessionInvitationsUninviteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/members/{userId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/members/{userId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -3674,7 +4112,7 @@ export class PrivateSessionsRest {
    * Requires `session:manage` and `session:read`. `POST /api/v1/private-sessions/{privateSessionId}/open`.
    */
   open(input: PrivateSessionsOpenParams, options?: RequestOptions): Promise<Answer<Session>> {
-    return this.#rest.request<Session>({"method":"POST","path":"/api/v1/private-sessions/{privateSessionId}/open","body":"json"}, input, options);
+    return this.#rest.request<Session>({"method":"POST","path":"/api/v1/private-sessions/{privateSessionId}/open","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -3700,7 +4138,7 @@ export class SessionQueueRest {
    * Requires `session:write`. `PATCH /api/v1/sessions/{sessionId}/queue/{turnId}`.
    */
   update(input: SessionQueueUpdateParams, options?: RequestOptions): Promise<Answer<TurnReceipt>> {
-    return this.#rest.request<TurnReceipt>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/queue/{turnId}","body":"json"}, input, options);
+    return this.#rest.request<TurnReceipt>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/queue/{turnId}","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -3709,7 +4147,7 @@ export class SessionQueueRest {
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/queue/{turnId}`.
    */
   withdraw(input: SessionQueueWithdrawParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/queue/{turnId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/queue/{turnId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -3727,7 +4165,7 @@ export class SessionPausesRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pause/resume`.
    */
   resume(input: SessionPausesResumeParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pause/resume","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pause/resume","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -3737,7 +4175,7 @@ export class SessionPausesRest {
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/pause/stop`.
    */
   stop(input: SessionPausesStopParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pause/stop","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"POST","path":"/api/v1/sessions/{sessionId}/pause/stop","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -3755,7 +4193,7 @@ export class LimitChoicesRest {
    * Requires `session:write` and `session:create`. `PUT /api/v1/agents/{agentType}/limit-choice`.
    */
   write(input: LimitChoicesWriteParams, options?: RequestOptions): Promise<Answer<LimitChoice>> {
-    return this.#rest.request<LimitChoice>({"method":"PUT","path":"/api/v1/agents/{agentType}/limit-choice","body":"json"}, input, options);
+    return this.#rest.request<LimitChoice>({"method":"PUT","path":"/api/v1/agents/{agentType}/limit-choice","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -3782,7 +4220,7 @@ export class SessionSettingsRest {
    * Requires `session:write`. `PATCH /api/v1/sessions/{sessionId}/settings`.
    */
   update(input: SessionSettingsUpdateParams, options?: RequestOptions): Promise<Answer<AgentSettings>> {
-    return this.#rest.request<AgentSettings>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/settings","body":"json"}, input, options);
+    return this.#rest.request<AgentSettings>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/settings","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -3822,7 +4260,7 @@ export class SessionValuesRest {
    * Requires `config:write` and `session:read`. `PATCH /api/v1/sessions/{sessionId}/values`.
    */
   update(input: SessionValuesUpdateParams, options?: RequestOptions): Promise<Answer<SessionValueSet>> {
-    return this.#rest.request<SessionValueSet>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/values","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<SessionValueSet>({"method":"PATCH","path":"/api/v1/sessions/{sessionId}/values","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -4044,7 +4482,7 @@ export class SessionProcessesRest {
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/processes/{processId}`.
    */
   delete(input: SessionProcessesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/processes/{processId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/processes/{processId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -4088,13 +4526,22 @@ export class RepositoriesRest {
   }
 
   /**
+   * Repeats `GET /api/v1/repositories/{repositoryId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `ready` or `failed`.
+   */
+  wait(input: RepositoriesReadParams, options?: WaitOptions<Repository>): Promise<Answer<Repository>> {
+    return this.#rest.wait<Repository>({"method":"GET","path":"/api/v1/repositories/{repositoryId}","body":"json"}, input, {"property":"state","final":["ready","failed"],"needsPerson":[]}, options);
+  }
+
+  /**
    * Updates a repository. Omitted fields stay unchanged. Fails with `CONFLICT` if another repository has the new location, and with
    * `INVALID_MESSAGE` for another `kind`.
    *
    * Requires `integration:manage`. `PATCH /api/v1/repositories/{repositoryId}`.
    */
   update(input: RepositoriesUpdateParams, options?: RequestOptions): Promise<Answer<Repository>> {
-    return this.#rest.request<Repository>({"method":"PATCH","path":"/api/v1/repositories/{repositoryId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Repository>({"method":"PATCH","path":"/api/v1/repositories/{repositoryId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -4106,7 +4553,7 @@ export class RepositoriesRest {
    * Requires `integration:manage`. `DELETE /api/v1/repositories/{repositoryId}`.
    */
   delete(input: RepositoriesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/repositories/{repositoryId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/repositories/{repositoryId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -4181,7 +4628,7 @@ export class RepositorySetupsRest {
    * Requires `integration:manage`. `POST /api/v1/repositories/{repositoryId}/setup/file`.
    */
   store(input: RepositorySetupsStoreParams, options?: RequestOptions): Promise<Answer<SetupFile>> {
-    return this.#rest.request<SetupFile>({"method":"POST","path":"/api/v1/repositories/{repositoryId}/setup/file","body":"json"}, input, options);
+    return this.#rest.request<SetupFile>({"method":"POST","path":"/api/v1/repositories/{repositoryId}/setup/file","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -4207,7 +4654,7 @@ export class PermissionRulesRest {
    * Requires `session:read`. `DELETE /api/v1/me/permission-rules/{ruleId}`.
    */
   delete(input: PermissionRulesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/permission-rules/{ruleId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/permission-rules/{ruleId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -4235,7 +4682,7 @@ export class SessionHostGrantsRest {
    * Requires `session:write` and `host:grant`. `POST /api/v1/sessions/{sessionId}/host-grants`.
    */
   create(input: SessionHostGrantsCreateParams, options?: RequestOptions): Promise<Answer<HostGrant>> {
-    return this.#rest.request<HostGrant>({"method":"POST","path":"/api/v1/sessions/{sessionId}/host-grants","body":"json","statuses":[201]}, input, options);
+    return this.#rest.request<HostGrant>({"method":"POST","path":"/api/v1/sessions/{sessionId}/host-grants","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -4244,7 +4691,7 @@ export class SessionHostGrantsRest {
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/host-grants/{grantId}`.
    */
   delete(input: SessionHostGrantsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/host-grants/{grantId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/host-grants/{grantId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -4270,7 +4717,7 @@ export class HostGrantsRest {
    * Requires `integration:manage`. `DELETE /api/v1/host-grants/{grantId}`.
    */
   delete(input: HostGrantsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/host-grants/{grantId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/host-grants/{grantId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -4568,7 +5015,7 @@ export class SessionPullRequestsRest {
    * Requires `session:write` and `credential:manage`. `DELETE /api/v1/sessions/{sessionId}/pull-request/auto-merge`.
    */
   cancelAutoMerge(input: SessionPullRequestsCancelAutoMergeParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
-    return this.#rest.request<SessionPullRequest>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/pull-request/auto-merge","body":"json"}, input, options);
+    return this.#rest.request<SessionPullRequest>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/pull-request/auto-merge","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -4612,7 +5059,7 @@ export class SessionPullRequestsRest {
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/pull-request/branch`.
    */
   deleteBranch(input: SessionPullRequestsDeleteBranchParams, options?: RequestOptions): Promise<Answer<SessionPullRequest>> {
-    return this.#rest.request<SessionPullRequest>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/pull-request/branch","body":"json"}, input, options);
+    return this.#rest.request<SessionPullRequest>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/pull-request/branch","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -4637,7 +5084,7 @@ export class SessionBranchNamesRest {
    * Requires `session:write`. `PUT /api/v1/sessions/{sessionId}/branch/name`.
    */
   rename(input: SessionBranchNamesRenameParams, options?: RequestOptions): Promise<Answer<BranchName>> {
-    return this.#rest.request<BranchName>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/branch/name","body":"json"}, input, options);
+    return this.#rest.request<BranchName>({"method":"PUT","path":"/api/v1/sessions/{sessionId}/branch/name","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -4686,6 +5133,16 @@ export class ComparisonsRest {
    */
   read(input: ComparisonsReadParams, options?: RequestOptions): Promise<Answer<Comparison>> {
     return this.#rest.request<Comparison>({"method":"GET","path":"/api/v1/comparisons/{comparisonId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Repeats `GET /api/v1/comparisons/{comparisonId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `ready`, `stopped` or `kept`.
+   * A wait also ends for a person, if `needsPerson` is true.
+   */
+  wait(input: ComparisonsReadParams, options?: WaitOptions<Comparison>): Promise<Answer<Comparison>> {
+    return this.#rest.wait<Comparison>({"method":"GET","path":"/api/v1/comparisons/{comparisonId}","body":"json"}, input, {"property":"state","final":["ready","stopped","kept"],"needsPerson":[]}, options);
   }
 
   /**
@@ -4800,6 +5257,16 @@ export class ReviewsRest {
   }
 
   /**
+   * Repeats `GET /api/v1/sessions/{sessionId}/reviews/{reviewId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `ready`, `stopped` or `failed`.
+   * A wait also ends for a person, if `state` is `waiting` or `needsPerson` is true.
+   */
+  wait(input: ReviewsReadParams, options?: WaitOptions<Review>): Promise<Answer<Review>> {
+    return this.#rest.wait<Review>({"method":"GET","path":"/api/v1/sessions/{sessionId}/reviews/{reviewId}","body":"json"}, input, {"property":"state","final":["ready","stopped","failed"],"needsPerson":["waiting"]}, options);
+  }
+
+  /**
    * Sends findings to the author. They become its next prompt, with their tests. After that turn, the reviewer's versions of the tests run
    * again. Fails with `INVALID_STATE` while a review of the session is running, or if there is nothing to send.
    *
@@ -4866,6 +5333,15 @@ export class SessionTestsRest {
   read(input: SessionTestsReadParams, options?: RequestOptions): Promise<Answer<SessionTestRun>> {
     return this.#rest.request<SessionTestRun>({"method":"GET","path":"/api/v1/sessions/{sessionId}/tests","body":"json"}, input, options);
   }
+
+  /**
+   * Repeats `GET /api/v1/sessions/{sessionId}/tests` until the work has ended, and returns it.
+   *
+   * The work has ended if `status` is `passed`, `failed`, `incompatible`, `timed_out`, `error` or `cancelled`.
+   */
+  wait(input: SessionTestsReadParams, options?: WaitOptions<SessionTestRun>): Promise<Answer<SessionTestRun>> {
+    return this.#rest.wait<SessionTestRun>({"method":"GET","path":"/api/v1/sessions/{sessionId}/tests","body":"json"}, input, {"property":"status","final":["passed","failed","incompatible","timed_out","error","cancelled"],"needsPerson":[]}, options);
+  }
 }
 
 export class LandingsRest {
@@ -4917,6 +5393,16 @@ export class LandingsRest {
    */
   read(input: LandingsReadParams, options?: RequestOptions): Promise<Answer<Landing>> {
     return this.#rest.request<Landing>({"method":"GET","path":"/api/v1/sessions/{sessionId}/landings/{landingId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Repeats `GET /api/v1/sessions/{sessionId}/landings/{landingId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `landed`, `ready` or `stopped`.
+   * A wait also ends for a person, if `state` is `held` or `needsPerson` is true.
+   */
+  wait(input: LandingsReadParams, options?: WaitOptions<Landing>): Promise<Answer<Landing>> {
+    return this.#rest.wait<Landing>({"method":"GET","path":"/api/v1/sessions/{sessionId}/landings/{landingId}","body":"json"}, input, {"property":"state","final":["landed","ready","stopped"],"needsPerson":["held"]}, options);
   }
 
   /**
@@ -5059,7 +5545,7 @@ export class FilesRest {
    * Requires `file:write`. `DELETE /api/v1/files/{fileId}`.
    */
   delete(input: FilesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/files/{fileId}","body":"none","query":["permanent"],"headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/files/{fileId}","body":"none","query":["permanent"],"headers":{"idempotencyKey":"idempotency-key","ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -5172,7 +5658,7 @@ export class UploadsRest {
    * Requires `file:write`. `DELETE /api/v1/uploads/{uploadId}`.
    */
   delete(input: UploadsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/uploads/{uploadId}","body":"none","headers":{"tusResumable":"tus-resumable"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/uploads/{uploadId}","body":"none","headers":{"tusResumable":"tus-resumable","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5242,7 +5728,7 @@ export class AgentsRest {
    * Requires `credential:manage`. `DELETE /api/v1/agents/{agentType}`.
    */
   delete(input: AgentsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/agents/{agentType}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/agents/{agentType}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5254,7 +5740,7 @@ export class AgentSignInsRest {
   }
 
   /**
-   * Starts a sign-in of an agent's program. Read the sign-in until it has a `url`, and then until it has ended. It fails after
+   * Starts a sign-in of an agent's program. Wait until it has a `url`, and then until it has ended. It fails after
    * `agentSignInTimeout`, and if the agent has no sign-in. A running sign-in of the same agent on the same gateway is cancelled.
    *
    * `POST /api/v1/agent-sign-ins`.
@@ -5270,6 +5756,16 @@ export class AgentSignInsRest {
    */
   read(input: AgentSignInsReadParams, options?: RequestOptions): Promise<Answer<AgentSignIn>> {
     return this.#rest.request<AgentSignIn>({"method":"GET","path":"/api/v1/agent-sign-ins/{signInId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Repeats `GET /api/v1/agent-sign-ins/{signInId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `status` is `complete`, `failed` or `cancelled`.
+   * A wait also ends for a person, if `status` is `waiting`.
+   */
+  wait(input: AgentSignInsReadParams, options?: WaitOptions<AgentSignIn>): Promise<Answer<AgentSignIn>> {
+    return this.#rest.wait<AgentSignIn>({"method":"GET","path":"/api/v1/agent-sign-ins/{signInId}","body":"json"}, input, {"property":"status","final":["complete","failed","cancelled"],"needsPerson":["waiting"]}, options);
   }
 
   /**
@@ -5318,14 +5814,32 @@ export class AgentProgramsRest {
   }
 
   /**
-   * Starts to install a version of a program for all tenants. List the programs until its `installation` has ended. Agents that start
+   * Starts to install a version of a program for all tenants. Responds before the installation has ended. Agents that start
    * afterwards run this version, until a release of the gateway tests a newer one. Running agents keep theirs. Fails with `CONFLICT`
    * while the gateway installs another version, and if `usesOwnCommand` is true.
    *
    * `POST /api/v1/agent-programs/{programId}/install`.
    */
   install(input: AgentProgramsInstallParams, options?: RequestOptions): Promise<Answer<ProgramInstallation>> {
-    return this.#rest.request<ProgramInstallation>({"method":"POST","path":"/api/v1/agent-programs/{programId}/install","body":"json","statuses":[202]}, input, options);
+    return this.#rest.request<ProgramInstallation>({"method":"POST","path":"/api/v1/agent-programs/{programId}/install","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[202]}, input, options);
+  }
+
+  /**
+   * Returns the last installation of a program. Fails with `NOT_FOUND` if no running gateway has begun one.
+   *
+   * Requires `credential:manage`. `GET /api/v1/agent-programs/{programId}/installation`.
+   */
+  readInstallation(input: AgentProgramsReadInstallationParams, options?: RequestOptions): Promise<Answer<ProgramInstallation>> {
+    return this.#rest.request<ProgramInstallation>({"method":"GET","path":"/api/v1/agent-programs/{programId}/installation","body":"json"}, input, options);
+  }
+
+  /**
+   * Repeats `GET /api/v1/agent-programs/{programId}/installation` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `complete` or `failed`.
+   */
+  waitForInstallation(input: AgentProgramsReadInstallationParams, options?: WaitOptions<ProgramInstallation>): Promise<Answer<ProgramInstallation>> {
+    return this.#rest.wait<ProgramInstallation>({"method":"GET","path":"/api/v1/agent-programs/{programId}/installation","body":"json"}, input, {"property":"state","final":["complete","failed"],"needsPerson":[]}, options);
   }
 }
 
@@ -5379,7 +5893,7 @@ export class SessionMcpServersRest {
    * Requires `session:write`. `DELETE /api/v1/sessions/{sessionId}/mcp-servers/{name}`.
    */
   delete(input: SessionMcpServersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/mcp-servers/{name}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sessions/{sessionId}/mcp-servers/{name}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5415,7 +5929,7 @@ export class AgentMcpServersRest {
    * Requires `config:manage`. `DELETE /api/v1/agents/{agentType}/mcp-servers/{name}`.
    */
   delete(input: AgentMcpServersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/agents/{agentType}/mcp-servers/{name}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/agents/{agentType}/mcp-servers/{name}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5460,7 +5974,7 @@ export class McpServersRest {
    * Requires `credential:manage`. `DELETE /api/v1/mcp-servers/{name}`.
    */
   delete(input: McpServersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/mcp-servers/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/mcp-servers/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5508,7 +6022,7 @@ export class McpConnectionsRest {
    * Requires `session:read`. `DELETE /api/v1/me/mcp-connections/{name}`.
    */
   delete(input: McpConnectionsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/mcp-connections/{name}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/mcp-connections/{name}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5546,7 +6060,7 @@ export class MeRest {
    * Requires `config:write`. `PATCH /api/v1/me/preferences`.
    */
   updatePreferences(input: MeUpdatePreferencesParams, options?: RequestOptions): Promise<Answer<Preferences>> {
-    return this.#rest.request<Preferences>({"method":"PATCH","path":"/api/v1/me/preferences","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Preferences>({"method":"PATCH","path":"/api/v1/me/preferences","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -5582,7 +6096,7 @@ export class MeRest {
    * Requires `config:write`. `DELETE /api/v1/me/devices/{deviceId}`.
    */
   deleteDevice(input: MeDeleteDeviceParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/devices/{deviceId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/devices/{deviceId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5625,7 +6139,7 @@ export class MembersRest {
    * Requires `member:write`. `POST /api/v1/members`.
    */
   create(input: MembersCreateParams, options?: RequestOptions): Promise<Answer<Member>> {
-    return this.#rest.request<Member>({"method":"POST","path":"/api/v1/members","body":"json","statuses":[201]}, input, options);
+    return this.#rest.request<Member>({"method":"POST","path":"/api/v1/members","body":"json","headers":{"idempotencyKey":"idempotency-key"},"statuses":[201]}, input, options);
   }
 
   /**
@@ -5643,7 +6157,7 @@ export class MembersRest {
    * Requires `member:write`. `PATCH /api/v1/members/{userId}`.
    */
   update(input: MembersUpdateParams, options?: RequestOptions): Promise<Answer<Member>> {
-    return this.#rest.request<Member>({"method":"PATCH","path":"/api/v1/members/{userId}","body":"json"}, input, options);
+    return this.#rest.request<Member>({"method":"PATCH","path":"/api/v1/members/{userId}","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -5682,7 +6196,7 @@ export class MembersRest {
    * Requires `member:delete`. `DELETE /api/v1/members/{userId}`.
    */
   delete(input: MembersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/members/{userId}","body":"none","query":["successor"],"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/members/{userId}","body":"none","query":["successor"],"headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -5696,7 +6210,7 @@ export class MembersRest {
    * Requires `member:delete`. `DELETE /api/v1/members/{userId}/account`.
    */
   erase(input: MembersEraseParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/members/{userId}/account","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/members/{userId}/account","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5826,7 +6340,7 @@ export class TenantSettingsRest {
    * Requires `config:manage`. `PATCH /api/v1/settings`.
    */
   update(input: TenantSettingsUpdateParams, options?: RequestOptions): Promise<Answer<Settings>> {
-    return this.#rest.request<Settings>({"method":"PATCH","path":"/api/v1/settings","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Settings>({"method":"PATCH","path":"/api/v1/settings","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -5843,7 +6357,7 @@ export class RetentionRest {
    * Requires `config:manage` and `session:read`. `POST /api/v1/retention/preview`.
    */
   preview(input: RetentionPreviewParams, options?: RequestOptions): Promise<Answer<RetentionPreview>> {
-    return this.#rest.request<RetentionPreview>({"method":"POST","path":"/api/v1/retention/preview","body":"json"}, input, options);
+    return this.#rest.request<RetentionPreview>({"method":"POST","path":"/api/v1/retention/preview","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -5852,7 +6366,7 @@ export class RetentionRest {
    * Requires `automation:read` and `session:read`. `POST /api/v1/automations/{automationId}/retention/preview`.
    */
   previewAutomation(input: RetentionPreviewAutomationParams, options?: RequestOptions): Promise<Answer<RetentionPreview>> {
-    return this.#rest.request<RetentionPreview>({"method":"POST","path":"/api/v1/automations/{automationId}/retention/preview","body":"json"}, input, options);
+    return this.#rest.request<RetentionPreview>({"method":"POST","path":"/api/v1/automations/{automationId}/retention/preview","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -5896,7 +6410,7 @@ export class ProjectsRest {
    * Requires `project:write`. `PATCH /api/v1/projects/{projectId}`.
    */
   update(input: ProjectsUpdateParams, options?: RequestOptions): Promise<Answer<Project>> {
-    return this.#rest.request<Project>({"method":"PATCH","path":"/api/v1/projects/{projectId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Project>({"method":"PATCH","path":"/api/v1/projects/{projectId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -5906,7 +6420,7 @@ export class ProjectsRest {
    * Requires `project:manage`. `DELETE /api/v1/projects/{projectId}`.
    */
   delete(input: ProjectsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/projects/{projectId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/projects/{projectId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -5968,7 +6482,7 @@ export class RoomsRest {
    * Requires `room:create`. `PATCH /api/v1/rooms/{roomId}`.
    */
   update(input: RoomsUpdateParams, options?: RequestOptions): Promise<Answer<Room>> {
-    return this.#rest.request<Room>({"method":"PATCH","path":"/api/v1/rooms/{roomId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Room>({"method":"PATCH","path":"/api/v1/rooms/{roomId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -5978,7 +6492,7 @@ export class RoomsRest {
    * Requires `room:create`. `DELETE /api/v1/rooms/{roomId}`.
    */
   delete(input: RoomsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -5989,7 +6503,7 @@ export class RoomsRest {
    * Requires `room:create`. `PUT /api/v1/rooms/{roomId}/members/{userId}`.
    */
   invite(input: RoomsInviteParams, options?: RequestOptions): Promise<Answer<Room>> {
-    return this.#rest.request<Room>({"method":"PUT","path":"/api/v1/rooms/{roomId}/members/{userId}","body":"json"}, input, options);
+    return this.#rest.request<Room>({"method":"PUT","path":"/api/v1/rooms/{roomId}/members/{userId}","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -5999,7 +6513,7 @@ export class RoomsRest {
    * Requires `room:read`. `DELETE /api/v1/rooms/{roomId}/members/{userId}`.
    */
   uninvite(input: RoomsUninviteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}/members/{userId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/rooms/{roomId}/members/{userId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -6084,7 +6598,7 @@ export class RoomTokensRest {
    * Requires `room:manage`. `POST /api/v1/room-tokens/revoke`.
    */
   revoke(input: RoomTokensRevokeParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"POST","path":"/api/v1/room-tokens/revoke","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"POST","path":"/api/v1/room-tokens/revoke","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6132,7 +6646,7 @@ export class ApiKeysRest {
    * Requires `config:write`. `PATCH /api/v1/api-keys/{apiKeyId}`.
    */
   update(input: ApiKeysUpdateParams, options?: RequestOptions): Promise<Answer<ApiKey>> {
-    return this.#rest.request<ApiKey>({"method":"PATCH","path":"/api/v1/api-keys/{apiKeyId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<ApiKey>({"method":"PATCH","path":"/api/v1/api-keys/{apiKeyId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -6141,7 +6655,7 @@ export class ApiKeysRest {
    * Requires `config:write`. `DELETE /api/v1/api-keys/{apiKeyId}`.
    */
   delete(input: ApiKeysDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/api-keys/{apiKeyId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/api-keys/{apiKeyId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -6188,7 +6702,7 @@ export class RolesRest {
    * Requires `member:write`. `PUT /api/v1/roles/{name}`.
    */
   write(input: RolesWriteParams, options?: RequestOptions): Promise<Answer<RoleDefinition>> {
-    return this.#rest.request<RoleDefinition>({"method":"PUT","path":"/api/v1/roles/{name}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[200,201]}, input, options);
+    return this.#rest.request<RoleDefinition>({"method":"PUT","path":"/api/v1/roles/{name}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[200,201]}, input, options);
   }
 
   /**
@@ -6197,7 +6711,7 @@ export class RolesRest {
    * Requires `member:write`. `DELETE /api/v1/roles/{name}`.
    */
   delete(input: RolesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/roles/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/roles/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6224,6 +6738,15 @@ export class JobsRest {
    */
   read(input: JobsReadParams, options?: RequestOptions): Promise<Answer<Job>> {
     return this.#rest.request<Job>({"method":"GET","path":"/api/v1/jobs/{jobId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Repeats `GET /api/v1/jobs/{jobId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `done`, `dead` or `cancelled`.
+   */
+  wait(input: JobsReadParams, options?: WaitOptions<Job>): Promise<Answer<Job>> {
+    return this.#rest.wait<Job>({"method":"GET","path":"/api/v1/jobs/{jobId}","body":"json"}, input, {"property":"state","final":["done","dead","cancelled"],"needsPerson":[]}, options);
   }
 
   /**
@@ -6300,7 +6823,7 @@ export class SkillsRest {
    * Requires `skill:write`. `PUT /api/v1/skills/{skillId}`.
    */
   replace(input: SkillsReplaceParams, options?: RequestOptions): Promise<Answer<Skill>> {
-    return this.#rest.request<Skill>({"method":"PUT","path":"/api/v1/skills/{skillId}","body":"json","takesFiles":true,"headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Skill>({"method":"PUT","path":"/api/v1/skills/{skillId}","body":"json","takesFiles":true,"headers":{"idempotencyKey":"idempotency-key","ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
   }
 
   /**
@@ -6309,7 +6832,7 @@ export class SkillsRest {
    * Requires `skill:manage`. `DELETE /api/v1/skills/{skillId}`.
    */
   delete(input: SkillsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/skills/{skillId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/skills/{skillId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -6449,7 +6972,7 @@ export class SignInProvidersRest {
    * Requires `tenant:admin`. `DELETE /api/v1/sign-in-providers/{name}`.
    */
   delete(input: SignInProvidersDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sign-in-providers/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sign-in-providers/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6487,7 +7010,7 @@ export class DirectoriesRest {
    * Requires `tenant:admin`. `PUT /api/v1/sign-in-providers/{name}/directory`.
    */
   write(input: DirectoriesWriteParams, options?: RequestOptions): Promise<Answer<ProviderDirectory>> {
-    return this.#rest.request<ProviderDirectory>({"method":"PUT","path":"/api/v1/sign-in-providers/{name}/directory","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<ProviderDirectory>({"method":"PUT","path":"/api/v1/sign-in-providers/{name}/directory","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -6520,7 +7043,7 @@ export class DirectoriesRest {
    * Requires `tenant:admin`. `DELETE /api/v1/sign-in-providers/{name}/scim-token`.
    */
   deleteToken(input: DirectoriesDeleteTokenParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sign-in-providers/{name}/scim-token","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/sign-in-providers/{name}/scim-token","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6574,7 +7097,7 @@ export class CredentialsRest {
    * Requires `credential:manage`. `DELETE /api/v1/credentials/{name}`.
    */
   delete(input: CredentialsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/credentials/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/credentials/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6619,7 +7142,7 @@ export class PersonalCredentialsRest {
    * Requires `session:read`. `DELETE /api/v1/me/credentials/{name}`.
    */
   delete(input: PersonalCredentialsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/credentials/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/credentials/{name}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6631,7 +7154,7 @@ export class PersonalSignInsRest {
   }
 
   /**
-   * Starts a sign-in of the caller at the provider of an agent. Read it until it has a `url`, and then until it has ended. It fails after
+   * Starts a sign-in of the caller at the provider of an agent. Wait until it has a `url`, and then until it has ended. It fails after
    * `agentSignInTimeout`, and if the agent has no sign-in that the gateway can store. A running sign-in of the caller on the same gateway
    * is cancelled.
    *
@@ -6648,6 +7171,16 @@ export class PersonalSignInsRest {
    */
   read(input: PersonalSignInsReadParams, options?: RequestOptions): Promise<Answer<AgentSignIn>> {
     return this.#rest.request<AgentSignIn>({"method":"GET","path":"/api/v1/me/agent-sign-ins/{signInId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Repeats `GET /api/v1/me/agent-sign-ins/{signInId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `status` is `complete`, `failed` or `cancelled`.
+   * A wait also ends for a person, if `status` is `waiting`.
+   */
+  wait(input: PersonalSignInsReadParams, options?: WaitOptions<AgentSignIn>): Promise<Answer<AgentSignIn>> {
+    return this.#rest.wait<AgentSignIn>({"method":"GET","path":"/api/v1/me/agent-sign-ins/{signInId}","body":"json"}, input, {"property":"status","final":["complete","failed","cancelled"],"needsPerson":["waiting"]}, options);
   }
 
   /**
@@ -6691,7 +7224,7 @@ export class PersonalSignedInAgentsRest {
    * Requires `session:read`. `DELETE /api/v1/me/signed-in-agents/{agentType}`.
    */
   delete(input: PersonalSignedInAgentsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/signed-in-agents/{agentType}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/me/signed-in-agents/{agentType}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6718,7 +7251,7 @@ export class SignedInAgentsRest {
    * `DELETE /api/v1/signed-in-agents/{agentType}`.
    */
   delete(input: SignedInAgentsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/signed-in-agents/{agentType}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/signed-in-agents/{agentType}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -6728,7 +7261,7 @@ export class SignedInAgentsRest {
    * `POST /api/v1/signed-in-agents/{agentType}/claim`.
    */
   claim(input: SignedInAgentsClaimParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"POST","path":"/api/v1/signed-in-agents/{agentType}/claim","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"POST","path":"/api/v1/signed-in-agents/{agentType}/claim","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6764,7 +7297,7 @@ export class InvitationsRest {
    * Requires `member:write`. `DELETE /api/v1/invitations/{invitationId}`.
    */
   delete(input: InvitationsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/invitations/{invitationId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/invitations/{invitationId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -6860,7 +7393,7 @@ export class IntegrationsRest {
    * Requires `integration:manage`. `DELETE /api/v1/integrations/{integration}`.
    */
   delete(input: IntegrationsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/integrations/{integration}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/integrations/{integration}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 
@@ -6908,7 +7441,7 @@ export class WebhooksRest {
    * Requires `integration:manage` and `audit:read`. `PATCH /api/v1/webhooks/{webhookId}`.
    */
   update(input: WebhooksUpdateParams, options?: RequestOptions): Promise<Answer<Webhook>> {
-    return this.#rest.request<Webhook>({"method":"PATCH","path":"/api/v1/webhooks/{webhookId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Webhook>({"method":"PATCH","path":"/api/v1/webhooks/{webhookId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -6917,7 +7450,7 @@ export class WebhooksRest {
    * Requires `integration:manage`. `DELETE /api/v1/webhooks/{webhookId}`.
    */
   delete(input: WebhooksDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/webhooks/{webhookId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/webhooks/{webhookId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -6994,12 +7527,21 @@ export class TenantsRest {
   }
 
   /**
+   * Repeats `GET /api/v1/tenants/{tenantId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `active`, `suspended`, `archived` or `purged`.
+   */
+  wait(input: TenantsReadParams, options?: WaitOptions<Tenant>): Promise<Answer<Tenant>> {
+    return this.#rest.wait<Tenant>({"method":"GET","path":"/api/v1/tenants/{tenantId}","body":"json"}, input, {"property":"state","final":["active","suspended","archived","purged"],"needsPerson":[]}, options);
+  }
+
+  /**
    * Changes the name or the note of a tenant. Fails with `CONFLICT` once a purge has started.
    *
    * `PATCH /api/v1/tenants/{tenantId}`.
    */
   update(input: TenantsUpdateParams, options?: RequestOptions): Promise<Answer<Tenant>> {
-    return this.#rest.request<Tenant>({"method":"PATCH","path":"/api/v1/tenants/{tenantId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<Tenant>({"method":"PATCH","path":"/api/v1/tenants/{tenantId}","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -7102,7 +7644,7 @@ export class FlagsRest {
    * `PUT /api/v1/flags`.
    */
   write(input: FlagsWriteParams, options?: RequestOptions): Promise<Answer<FlagSet>> {
-    return this.#rest.request<FlagSet>({"method":"PUT","path":"/api/v1/flags","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<FlagSet>({"method":"PUT","path":"/api/v1/flags","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -7297,7 +7839,7 @@ export class BillingRest {
    * Requires `billing:write`. `PUT /api/v1/billing/budget`.
    */
   writeBudget(input: BillingWriteBudgetParams, options?: RequestOptions): Promise<Answer<TenantBudget>> {
-    return this.#rest.request<TenantBudget>({"method":"PUT","path":"/api/v1/billing/budget","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"}}, input, options);
+    return this.#rest.request<TenantBudget>({"method":"PUT","path":"/api/v1/billing/budget","body":"json","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"}}, input, options);
   }
 }
 
@@ -7333,7 +7875,7 @@ export class AutomationsRest {
    * Requires `automation:read`. `POST /api/v1/automations/preview`.
    */
   preview(input: AutomationsPreviewParams, options?: RequestOptions): Promise<Answer<PlannedRuns>> {
-    return this.#rest.request<PlannedRuns>({"method":"POST","path":"/api/v1/automations/preview","body":"json"}, input, options);
+    return this.#rest.request<PlannedRuns>({"method":"POST","path":"/api/v1/automations/preview","body":"json","headers":{"idempotencyKey":"idempotency-key"}}, input, options);
   }
 
   /**
@@ -7360,7 +7902,7 @@ export class AutomationsRest {
    * Requires `automation:write`. `DELETE /api/v1/automations/{automationId}`.
    */
   delete(input: AutomationsDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/automations/{automationId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match"},"statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/automations/{automationId}","body":"none","headers":{"ifMatch":"if-match","ifNoneMatch":"if-none-match","idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 
   /**
@@ -7434,6 +7976,16 @@ export class AutomationRunsRest {
    */
   read(input: AutomationRunsReadParams, options?: RequestOptions): Promise<Answer<RecordedRun>> {
     return this.#rest.request<RecordedRun>({"method":"GET","path":"/api/v1/automation-runs/{runId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Repeats `GET /api/v1/automation-runs/{runId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `status` is `succeeded`, `failed`, `cancelled`, `skipped` or `missed`.
+   * A wait also ends for a person, if `status` is `waiting` or `needsPerson` is true.
+   */
+  wait(input: AutomationRunsReadParams, options?: WaitOptions<RecordedRun>): Promise<Answer<RecordedRun>> {
+    return this.#rest.wait<RecordedRun>({"method":"GET","path":"/api/v1/automation-runs/{runId}","body":"json"}, input, {"property":"status","final":["succeeded","failed","cancelled","skipped","missed"],"needsPerson":["waiting"]}, options);
   }
 
   /**
@@ -7526,6 +8078,15 @@ export class ExportsRest {
   }
 
   /**
+   * Repeats `GET /api/v1/exports/{exportId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `done`, `failed` or `cancelled`.
+   */
+  wait(input: ExportsReadParams, options?: WaitOptions<Export>): Promise<Answer<Export>> {
+    return this.#rest.wait<Export>({"method":"GET","path":"/api/v1/exports/{exportId}","body":"json"}, input, {"property":"state","final":["done","failed","cancelled"],"needsPerson":[]}, options);
+  }
+
+  /**
    * Lists the items that an export has left out, at most `transferProblems`. The list is empty until the export is done.
    *
    * Requires `session:read`. `GET /api/v1/exports/{exportId}/problems`.
@@ -7598,6 +8159,15 @@ export class ImportsRest {
    */
   read(input: ImportsReadParams, options?: RequestOptions): Promise<Answer<Import>> {
     return this.#rest.request<Import>({"method":"GET","path":"/api/v1/imports/{importId}","body":"json"}, input, options);
+  }
+
+  /**
+   * Repeats `GET /api/v1/imports/{importId}` until the work has ended, and returns it.
+   *
+   * The work has ended if `state` is `done`, `failed` or `cancelled`.
+   */
+  wait(input: ImportsReadParams, options?: WaitOptions<Import>): Promise<Answer<Import>> {
+    return this.#rest.wait<Import>({"method":"GET","path":"/api/v1/imports/{importId}","body":"json"}, input, {"property":"state","final":["done","failed","cancelled"],"needsPerson":[]}, options);
   }
 
   /**
@@ -7737,7 +8307,7 @@ export class PairedDevicesRest {
    * `DELETE /api/v1/paired-devices/{pairedDeviceId}`.
    */
   delete(input: PairedDevicesDeleteParams, options?: RequestOptions): Promise<Answer<null>> {
-    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/paired-devices/{pairedDeviceId}","body":"none","statuses":[204]}, input, options);
+    return this.#rest.request<null>({"method":"DELETE","path":"/api/v1/paired-devices/{pairedDeviceId}","body":"none","headers":{"idempotencyKey":"idempotency-key"},"statuses":[204]}, input, options);
   }
 }
 

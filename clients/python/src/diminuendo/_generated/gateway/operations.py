@@ -30,6 +30,7 @@ from ..._requester import (
     ServerSentEvent,
     StreamingRequester,
     Versioned,
+    Wait,
     pages,
 )
 from .types import (
@@ -839,7 +840,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - agent_type: Agent type to run, as listed by `GET /api/v1/agents`. Required unless the project has a default.
         - name: Display name of the session. A session without one is named after the first line of its first prompt.
         - visibility: Audience of the session. By default the tenant's setting `sessions.defaultVisibility`, or else `tenant`.
@@ -921,6 +922,7 @@ class SessionsOperations:
         session_id: SessionId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[SessionName] = None,
         visibility: Optional[SessionVisibility] = None,
         project_id: Union[Optional[ProjectId], Unset] = UNSET,
@@ -934,6 +936,9 @@ class SessionsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: New name of the session.
         - visibility: New audience. Requires `session:manage` for a session of another user. People who cannot see the session any longer receive
           `session_deleted`. `private` fails with `INVALID_STATE` if a shared thread in Slack or Linear shows the session. The attempts of
@@ -952,8 +957,10 @@ class SessionsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -975,6 +982,7 @@ class SessionsOperations:
         session_id: SessionId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a session with its log, workspace and configuration. A running turn is stopped. For its creator, `session:delete_own` suffices.
 
@@ -984,6 +992,9 @@ class SessionsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -996,9 +1007,11 @@ class SessionsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -1017,7 +1030,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -1050,7 +1063,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -1147,7 +1160,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - text: Text of the prompt.
         - written_by: Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such.
         - client_turn_id: Turn ID chosen by the client. A turn that is sent again with the same ID is not run again.
@@ -1203,7 +1216,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -1239,7 +1252,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - content: Text of the guidance.
         """
         request = Request(
@@ -1283,7 +1296,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - request_id: The question or permission request to answer.
         - answers: Answers to a question, by the names of its fields.
         - option_id: The chosen option. Required for a permission request, unless it is dismissed.
@@ -1337,7 +1350,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - turn_id: First turn to rewind.
         - confirm: Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a
           rewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.
@@ -1387,7 +1400,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - path: Path of the file, relative to the workspace.
         - iteration: Number of the version, as listed by `GET /api/v1/sessions/{sessionId}/files/history`.
         """
@@ -1570,7 +1583,7 @@ class SessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - seq: Sequence number of the last event to copy. By default, the whole log is copied. Among several turns from one run of the agent's
           terminal interface, the copy continues to the end of the last one.
         - name: Name of the new session. By default that of the original session.
@@ -1697,15 +1710,32 @@ class PreparedSessionOperations:
         )
         await self._requester.request(request)
 
-    async def discard(self) -> None:
+    async def discard(
+        self,
+        *,
+        idempotency_key: Optional[str] = None,
+    ) -> None:
         """Discards the caller's prepared session before it expires. Also succeeds if there is none.
 
         `DELETE /api/v1/prepared-session`. Requires `session:create`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
             "/api/v1/prepared-session",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -1779,7 +1809,7 @@ class TurnsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - prefer: `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with status 202 if the work has not ended. Repeat the request
           with the same `Idempotency-Key` to wait again; the SDKs do so unless you set this header. Other preferences have no effect.
         - text: Text of the prompt.
@@ -2280,6 +2310,7 @@ class SessionInvitationsOperations:
         *,
         session_id: SessionId,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Session]:
         """Invites a member of the tenant to a session. While it is private, they can do in it what their role permits. Has no effect if they are
         invited already. Requires `session:manage` for a session of another user. Fails with `CONFLICT` if `members` is full. The member
@@ -2290,6 +2321,9 @@ class SessionInvitationsOperations:
         Arguments:
 
         - user_id: ID or email address of the member.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "PUT",
@@ -2298,6 +2332,13 @@ class SessionInvitationsOperations:
                 "sessionId": session_id,
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -2307,6 +2348,7 @@ class SessionInvitationsOperations:
         *,
         session_id: SessionId,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a user from the `members` of a session. In a private session, their connections receive `session_deleted`, and their streams,
         terminals and previews end. Everybody can remove themselves; removing others requires the same permissions as inviting them.
@@ -2316,6 +2358,9 @@ class SessionInvitationsOperations:
         Arguments:
 
         - user_id: ID or email address of the member.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -2324,7 +2369,14 @@ class SessionInvitationsOperations:
                 "sessionId": session_id,
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -2385,6 +2437,7 @@ class PrivateSessionsOperations:
         self,
         *,
         private_session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Session]:
         """Opens a private session of another user. Adds the caller to its `members`, where its creator sees them, and records `session.opened` in
         the audit log. Has no effect if the caller can see the session already. For an attempt of a comparison,
@@ -2395,6 +2448,9 @@ class PrivateSessionsOperations:
         Arguments:
 
         - private_session_id: ID of the session.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -2402,6 +2458,13 @@ class PrivateSessionsOperations:
             path_parameters={
                 "privateSessionId": private_session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -2436,6 +2499,7 @@ class SessionQueueOperations:
         *,
         session_id: SessionId,
         turn_id: TurnId,
+        idempotency_key: Optional[str] = None,
         text: Optional[Prompt] = None,
         position: Optional[int] = None,
     ) -> TurnReceipt:
@@ -2445,6 +2509,9 @@ class SessionQueueOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - text: New prompt.
         - position: New position in the queue, starting at 1. A position beyond the end moves the turn to the end.
         """
@@ -2455,6 +2522,13 @@ class SessionQueueOperations:
                 "sessionId": session_id,
                 "turnId": turn_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -2472,10 +2546,17 @@ class SessionQueueOperations:
         *,
         session_id: SessionId,
         turn_id: TurnId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Withdraws a queued turn, and releases its credits. Fails with `TURN_NOT_QUEUED` if it has started in the meantime.
 
         `DELETE /api/v1/sessions/{sessionId}/queue/{turnId}`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -2484,7 +2565,14 @@ class SessionQueueOperations:
                 "sessionId": session_id,
                 "turnId": turn_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -2497,6 +2585,7 @@ class SessionPausesOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
         agent_type: Optional[AgentType] = None,
     ) -> None:
         """Continues a paused session now: first the interrupted work, then the queued turns. Fails with `INVALID_STATE` if the session is not
@@ -2506,6 +2595,9 @@ class SessionPausesOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - agent_type: Agent that takes over the files, with excerpts of the conversation as its summary. By default the agent stays.
         """
         request = Request(
@@ -2514,7 +2606,14 @@ class SessionPausesOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -2528,11 +2627,18 @@ class SessionPausesOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Ends a pause without continuing: withdraws the interrupted work and all queued turns. Fails with `INVALID_STATE` if the session is not
         paused.
 
         `POST /api/v1/sessions/{sessionId}/pause/stop`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -2540,7 +2646,14 @@ class SessionPausesOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -2554,6 +2667,7 @@ class LimitChoicesOperations:
         *,
         agent_type: AgentType,
         action: Literal["wait", "ask", "switch"],
+        idempotency_key: Optional[str] = None,
         to: Optional[AgentType] = None,
     ) -> LimitChoice:
         """Sets the caller's standing choice for a usage limit of an agent. It applies to their turns, except in the sessions of automations,
@@ -2563,6 +2677,9 @@ class LimitChoicesOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - action: `wait`: continue when the limit resets. `ask`: continue only on request. `switch`: let another agent take over.
         - to: The agent that takes over. Required with `switch`, and not permitted otherwise.
         """
@@ -2572,6 +2689,13 @@ class LimitChoicesOperations:
             path_parameters={
                 "agentType": agent_type,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {
                     "action": action,
@@ -2614,6 +2738,7 @@ class SessionSettingsOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
         mode_id: Optional[str] = None,
         options: Optional[Mapping[str, Union[OptionValue, bool]]] = None,
         reset: Optional[bool] = None,
@@ -2625,6 +2750,9 @@ class SessionSettingsOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - mode_id: ID of the new mode.
         - options: New values of options, by option ID.
         - reset: True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are
@@ -2636,6 +2764,13 @@ class SessionSettingsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -2680,6 +2815,7 @@ class SessionValuesOperations:
         values: Mapping[str, Any],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[SessionValueSet]:
         """Sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. `If-Match` works as it
         does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
@@ -2703,6 +2839,9 @@ class SessionValuesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - values: Values of any JSON type. Each key is a `ConfigKey`, and the limit `configPatchKeys` applies to a request. In a request, null deletes a
           key, and omitted keys stay unchanged.
         """
@@ -2717,8 +2856,10 @@ class SessionValuesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "values": values,
             },
@@ -3131,7 +3272,7 @@ class SessionConversationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - summary: Summary that the agent receives in place of the earlier turns. By default it receives nothing of them.
         - agent_type: Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
           session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
@@ -3184,7 +3325,7 @@ class SessionConversationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -3306,7 +3447,7 @@ class SessionProcessesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - command: Command for the shell, on one line. By default the shell is interactive.
         - is_agent: Opens the terminal interface of the session's agent with its conversation, in place of `command`, or returns the one that is running.
           Until it ends, turns fail with `INVALID_STATE`, and changes such as a rewind with `TURN_IN_PROGRESS`. The session then gets its turns.
@@ -3354,10 +3495,17 @@ class SessionProcessesOperations:
         *,
         session_id: SessionId,
         process_id: ProcessId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Ends a process as if its terminal were closed, and removes it from the list. For the agent, it responds once the session has the turns.
 
         `DELETE /api/v1/sessions/{sessionId}/processes/{processId}`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -3366,7 +3514,14 @@ class SessionProcessesOperations:
                 "sessionId": session_id,
                 "processId": process_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -3456,7 +3611,7 @@ class RepositoriesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - kind: See `RepositoryKind`.
         - location: Absolute path of a folder on the gateway's machine, or URL of the repository without a user name and password.
         - name: Display name. By default the last part of `location`.
@@ -3529,12 +3684,43 @@ class RepositoriesOperations:
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
+    async def wait(
+        self,
+        *,
+        repository_id: RepositoryId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Repository]:
+        """Repeats `GET /api/v1/repositories/{repositoryId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `ready` or `failed`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/repositories/{repositoryId}",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["ready", "failed"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = await self._requester.wait(request, wait)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     async def update(
         self,
         *,
         repository_id: RepositoryId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[RepositoryTitle] = None,
         location: Optional[str] = None,
         credential: Union[Optional[CredentialName], Unset] = UNSET,
@@ -3564,6 +3750,9 @@ class RepositoriesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: New display name.
         - location: New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
           deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
@@ -3611,8 +3800,10 @@ class RepositoriesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -3649,6 +3840,7 @@ class RepositoriesOperations:
         repository_id: RepositoryId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
         or deliver. While projects or automations use it, the request fails with `CONFLICT`, which names them.
@@ -3661,6 +3853,9 @@ class RepositoriesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -3673,9 +3868,11 @@ class RepositoriesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -3903,11 +4100,18 @@ class RepositorySetupsOperations:
         self,
         *,
         repository_id: RepositoryId,
+        idempotency_key: Optional[str] = None,
     ) -> SetupFile:
         """Returns the saved settings as `diminuendo.json`, and writes that file into a folder. It is not committed. Fails with `CONFLICT` if the
         present file is invalid, or has settings that nobody has reviewed.
 
         `POST /api/v1/repositories/{repositoryId}/setup/file`. Requires `integration:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -3915,6 +4119,13 @@ class RepositorySetupsOperations:
             path_parameters={
                 "repositoryId": repository_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: SetupFile = answer.body
@@ -3977,6 +4188,7 @@ class PermissionRulesOperations:
         self,
         *,
         rule_id: Uuid,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Withdraws a permission rule of the caller. It ends at once, also in running turns.
 
@@ -3985,6 +4197,9 @@ class PermissionRulesOperations:
         Arguments:
 
         - rule_id: ID of the rule.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -3992,7 +4207,14 @@ class PermissionRulesOperations:
             path_parameters={
                 "ruleId": rule_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -4038,12 +4260,19 @@ class SessionHostGrantsOperations:
         session_id: SessionId,
         host: HostAndPort,
         scope: HostGrantScope,
+        idempotency_key: Optional[str] = None,
     ) -> HostGrant:
         """Permits a host for the session or its repository, also for running programs. The scope `repository` also needs `integration:manage`.
         Fails with `FORBIDDEN` for an API key, because an agent may hold one, and with `CONFLICT` if the grant exists. Fails with
         `INVALID_STATE` if the operator or the restrictions of the session exclude the host, if there is no repository, and beyond `hostGrants`.
 
         `POST /api/v1/sessions/{sessionId}/host-grants`. Requires `session:write` and `host:grant`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -4051,7 +4280,14 @@ class SessionHostGrantsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[201],
+            takes_key=True,
             body={
                 "host": host,
                 "scope": scope,
@@ -4066,6 +4302,7 @@ class SessionHostGrantsOperations:
         *,
         session_id: SessionId,
         grant_id: Uuid,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes a host grant with the scope `session`. New connections fail at once, and open ones are closed.
 
@@ -4074,6 +4311,9 @@ class SessionHostGrantsOperations:
         Arguments:
 
         - grant_id: ID of the grant.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4082,7 +4322,14 @@ class SessionHostGrantsOperations:
                 "sessionId": session_id,
                 "grantId": grant_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -4143,6 +4390,7 @@ class HostGrantsOperations:
         self,
         *,
         grant_id: Uuid,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes a host grant of a repository. New connections fail at once, and open ones are closed.
 
@@ -4151,6 +4399,9 @@ class HostGrantsOperations:
         Arguments:
 
         - grant_id: ID of the grant.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4158,7 +4409,14 @@ class HostGrantsOperations:
             path_parameters={
                 "grantId": grant_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -4370,7 +4628,7 @@ class SessionCommitsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - message: Message of the commit.
         - tree: Tree of the working files that was reviewed: `to` of the changes.
         - paths: Files with uncommitted changes to commit. By default all but the `personal` ones. A renamed file needs both of its paths.
@@ -4446,7 +4704,7 @@ class SessionCommitsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - commit: A commit of the session. For `apply` it can also be a checkpoint.
         - how: Way of the delivery.
         - replaces: For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it.
@@ -4513,7 +4771,7 @@ class SessionDraftsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - plain: If true, no agent is asked, and the response comes at once: with an earlier draft of the same state, or else with plain texts.
         - paths: Files with uncommitted changes that the commit will have. By default all but the `personal` ones that the session has not edited.
         """
@@ -4607,7 +4865,7 @@ class SessionBranchOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - action: `continue` and `abort` end the unfinished operation. They fail with `INVALID_MESSAGE` together with `from` or `method`. Aborting an
           update drops later edits only in the files that had conflicts, and fails if others are in the way.
         - from_: The comparison of the branch's state whose commits the session gets. By default `base`.
@@ -4670,7 +4928,7 @@ class SessionDiscardsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - from_: Tree before the changes: `from` of a review.
         - to: Tree with the changes: `to` of that review.
         - path: Path of the file.
@@ -4728,7 +4986,7 @@ class SessionDiscardsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - overwrite: If true, later edits of the file that are in the way are discarded first. That is a further discard, which can be undone.
         """
         request = Request(
@@ -4821,7 +5079,7 @@ class SessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - commit: A commit of the session.
         - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
         - skip_hooks: If true, no hook runs.
@@ -4911,7 +5169,7 @@ class SessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - commit: A commit of the session.
         - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
         - skip_hooks: If true, no hook runs.
@@ -4990,7 +5248,7 @@ class SessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - ids: Threads and checks to send, whatever their status. By default those that are `new`.
         """
         request = Request(
@@ -5042,7 +5300,7 @@ class SessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - commit: The commit that the caller has reviewed, which must be the newest of the pull request.
         - method: One of `merge.methods` of the pull request; by default the first.
         - auto: If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
@@ -5081,11 +5339,18 @@ class SessionPullRequestsOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> SessionPullRequest:
         """Turns off the automatic merge of the session's pull request at its server. Succeeds without a change if it is off. Fails with
         `INVALID_STATE` if the pull request is not open.
 
         `DELETE /api/v1/sessions/{sessionId}/pull-request/auto-merge`. Requires `session:write` and `credential:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -5093,6 +5358,13 @@ class SessionPullRequestsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: SessionPullRequest = answer.body
@@ -5117,7 +5389,7 @@ class SessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - body: Text in Markdown. A reply to a comment on the whole pull request may become a separate comment.
         - resolve: If true, also resolves the thread, which must have `canResolve`.
         """
@@ -5167,7 +5439,7 @@ class SessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - reviewers: People and teams to ask. Somebody who has reviewed already is asked again.
         """
         request = Request(
@@ -5208,7 +5480,7 @@ class SessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - names: Names of the checks. By default all that have `canRerun`.
         """
         request = Request(
@@ -5240,12 +5512,19 @@ class SessionPullRequestsOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> SessionPullRequest:
         """Deletes the branch of the session's merged pull request at its server. Succeeds without a change if it is deleted already. Fails with
         `INVALID_STATE` if the pull request is not merged or the branch is not the session's, and with `CONFLICT` if the branch has newer commits
         or another open pull request.
 
         `DELETE /api/v1/sessions/{sessionId}/pull-request/branch`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -5253,6 +5532,13 @@ class SessionPullRequestsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         body: SessionPullRequest = answer.body
@@ -5268,6 +5554,7 @@ class SessionBranchNamesOperations:
         *,
         session_id: SessionId,
         name: GitReference,
+        idempotency_key: Optional[str] = None,
     ) -> BranchName:
         """Renames the session's branch, in its clone and in `source.branch`. What was pushed or delivered before keeps its name, and pushes go to
         the branch of an open pull request until that is merged or closed. Fails with `INVALID_STATE` if the session has no `source`,
@@ -5283,6 +5570,9 @@ class SessionBranchNamesOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: Name under which the session's work is pushed, proposed and delivered.
         """
         request = Request(
@@ -5291,6 +5581,13 @@ class SessionBranchNamesOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body={
                 "name": name,
             },
@@ -5327,7 +5624,7 @@ class ComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - text: Text of the prompt.
         - attachments: Files sent with the text.
         - seq: Sequence number of the last event that the attempts begin with. By default, they begin with the whole log.
@@ -5381,7 +5678,7 @@ class ComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: Session that the attempts would be forked from.
         - repository_id: Repository of a new task. With `sessionId`, any other than that of the session fails with `NOT_FOUND`.
         - project_id: Project of a new task.
@@ -5487,6 +5784,37 @@ class ComparisonsOperations:
             },
         )
         answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def wait(
+        self,
+        *,
+        comparison_id: ComparisonId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Comparison]:
+        """Repeats `GET /api/v1/comparisons/{comparisonId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `ready`, `stopped` or `kept`.
+        A wait also ends for a person, if `needsPerson` is true.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/comparisons/{comparisonId}",
+            path_parameters={
+                "comparisonId": comparison_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["ready", "stopped", "kept"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = await self._requester.wait(request, wait)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
     async def read_run(
@@ -5636,7 +5964,7 @@ class ComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: Session of the attempt.
         """
         request = Request(
@@ -5674,7 +6002,7 @@ class ComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -5710,7 +6038,7 @@ class ComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: Session of the attempt.
         """
         request = Request(
@@ -5749,7 +6077,7 @@ class ComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -5795,7 +6123,7 @@ class ReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - agent_type: Agent that reviews. By default that of the repository's `autoReview`, else another one than the author if one is set up.
         - settings: Mode, model and other options of the reviewer, as in `NewSession`.
         - text: Further instructions for the reviewer, such as what to look at.
@@ -5942,6 +6270,39 @@ class ReviewsOperations:
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
+    async def wait(
+        self,
+        *,
+        session_id: SessionId,
+        review_id: ReviewId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Review]:
+        """Repeats `GET /api/v1/sessions/{sessionId}/reviews/{reviewId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `ready`, `stopped` or `failed`.
+        A wait also ends for a person, if `state` is `waiting` or `needsPerson` is true.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/reviews/{reviewId}",
+            path_parameters={
+                "sessionId": session_id,
+                "reviewId": review_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["ready", "stopped", "failed"],
+            ["waiting"],
+            until_final,
+            timeout,
+        )
+        answer = await self._requester.wait(request, wait)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     async def send(
         self,
         *,
@@ -5960,7 +6321,7 @@ class ReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - numbers: The findings. By default all reproduced ones that are neither dismissed nor fixed.
         - text: Text that precedes them in the prompt.
         """
@@ -6010,7 +6371,7 @@ class ReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - dismissed: False undoes a dismissal.
         """
         request = Request(
@@ -6056,7 +6417,7 @@ class ReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6092,7 +6453,7 @@ class ReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6133,7 +6494,7 @@ class SessionTestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6170,6 +6531,37 @@ class SessionTestsOperations:
             },
         )
         answer = await self._requester.request(request)
+        body: SessionTestRun = answer.body
+        return body
+
+    async def wait(
+        self,
+        *,
+        session_id: SessionId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> SessionTestRun:
+        """Repeats `GET /api/v1/sessions/{sessionId}/tests` until the work has ended, and returns it.
+
+        The work has ended if `status` is `passed`, `failed`, `incompatible`, `timed_out`, `error` or `cancelled`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/tests",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        wait = Wait(
+            "status",
+            ["passed", "failed", "incompatible", "timed_out", "error", "cancelled"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = await self._requester.wait(request, wait)
         body: SessionTestRun = answer.body
         return body
 
@@ -6230,7 +6622,7 @@ class LandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - tree: Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved.
         - confirm_unread: Tree of the working files, to confirm that the caller has read what is left of an earlier landing's repair. Without it, such a session
           fails with `CONFLICT` and a detail for `/body/confirmUnread`: `must be TO to approve the changes since FROM`. A diff or patch of the
@@ -6401,6 +6793,39 @@ class LandingsOperations:
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
+    async def wait(
+        self,
+        *,
+        session_id: SessionId,
+        landing_id: LandingId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Landing]:
+        """Repeats `GET /api/v1/sessions/{sessionId}/landings/{landingId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `landed`, `ready` or `stopped`.
+        A wait also ends for a person, if `state` is `held` or `needsPerson` is true.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/landings/{landingId}",
+            path_parameters={
+                "sessionId": session_id,
+                "landingId": landing_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["landed", "ready", "stopped"],
+            ["held"],
+            until_final,
+            timeout,
+        )
+        answer = await self._requester.wait(request, wait)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     async def approve(
         self,
         *,
@@ -6422,7 +6847,7 @@ class LandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - tree: Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved.
         """
         request = Request(
@@ -6472,7 +6897,7 @@ class LandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - comment: Tells the agent what was wrong with the repair, or what to do instead.
         """
         request = Request(
@@ -6517,7 +6942,7 @@ class LandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - reviewer: Agent that reads it, and the new code of further repairs. By default the landing's reviewer, or else the default of `NewReview`.
         """
         request = Request(
@@ -6565,7 +6990,7 @@ class LandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6605,7 +7030,7 @@ class LandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6735,7 +7160,7 @@ class FilesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - keep: Keep the files visible to others, even if their first use is in a private session.
         - draft: Hide the files from others until a prompt uses them, for example one in a private session. If none does, they are deleted after
           `unusedUploadTime`. Excludes `keep`.
@@ -6786,6 +7211,7 @@ class FilesOperations:
         self,
         *,
         file_id: FileId,
+        idempotency_key: Optional[str] = None,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
         permanent: Optional[bool] = None,
@@ -6798,6 +7224,9 @@ class FilesOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - permanent: Remove the file at once and free its quota, also if it is deleted already. It cannot be restored.
@@ -6817,11 +7246,13 @@ class FilesOperations:
             headers=gathered(
                 {},
                 {
+                    "idempotency-key": idempotency_key,
                     "if-match": if_match,
                     "if-none-match": if_none_match,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -6840,7 +7271,7 @@ class FilesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -7049,7 +7480,7 @@ class UploadsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
         - upload_length: Size of the file in bytes. Fails with `FILE_TOO_LARGE` above `uploadBytes`, or `importUploadBytes` for an import.
         - upload_metadata: Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),
@@ -7154,6 +7585,7 @@ class UploadsOperations:
         *,
         upload_id: FileId,
         tus_resumable: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Discards an upload, and frees its quota. With `file:manage`, also that of another user. The file of a finished upload stays.
 
@@ -7162,6 +7594,9 @@ class UploadsOperations:
         Arguments:
 
         - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7173,9 +7608,11 @@ class UploadsOperations:
                 {},
                 {
                     "tus-resumable": tus_resumable,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -7425,6 +7862,7 @@ class AgentsOperations:
         agent_type: AgentType,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its price is removed if the caller has `billing:write`, and
         otherwise applies to the next agent of that type. Its sessions stay readable, and their next turns fail with `AGENT_NOT_FOUND`.
@@ -7437,6 +7875,9 @@ class AgentsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7449,9 +7890,11 @@ class AgentsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -7466,7 +7909,7 @@ class AgentSignInsOperations:
         agent_type: AgentType,
         method_id: Optional[str] = None,
     ) -> AgentSignIn:
-        """Starts a sign-in of an agent's program. Read the sign-in until it has a `url`, and then until it has ended. It fails after
+        """Starts a sign-in of an agent's program. Wait until it has a `url`, and then until it has ended. It fails after
         `agentSignInTimeout`, and if the agent has no sign-in. A running sign-in of the same agent on the same gateway is cancelled.
 
         `POST /api/v1/agent-sign-ins`.
@@ -7513,6 +7956,42 @@ class AgentSignInsOperations:
             },
         )
         answer = await self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    async def wait(
+        self,
+        *,
+        sign_in_id: Uuid,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> AgentSignIn:
+        """Repeats `GET /api/v1/agent-sign-ins/{signInId}` until the work has ended, and returns it.
+
+        The work has ended if `status` is `complete`, `failed` or `cancelled`.
+        A wait also ends for a person, if `status` is `waiting`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+
+        Arguments:
+
+        - sign_in_id: ID of the sign-in.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agent-sign-ins/{signInId}",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+        )
+        wait = Wait(
+            "status",
+            ["complete", "failed", "cancelled"],
+            ["waiting"],
+            until_final,
+            timeout,
+        )
+        answer = await self._requester.wait(request, wait)
         body: AgentSignIn = answer.body
         return body
 
@@ -7652,8 +8131,9 @@ class AgentProgramsOperations:
         *,
         program_id: str,
         version: ProgramVersion,
+        idempotency_key: Optional[str] = None,
     ) -> ProgramInstallation:
-        """Starts to install a version of a program for all tenants. List the programs until its `installation` has ended. Agents that start
+        """Starts to install a version of a program for all tenants. Responds before the installation has ended. Agents that start
         afterwards run this version, until a release of the gateway tests a newer one. Running agents keep theirs. Fails with `CONFLICT`
         while the gateway installs another version, and if `usesOwnCommand` is true.
 
@@ -7662,6 +8142,9 @@ class AgentProgramsOperations:
         Arguments:
 
         - program_id: The `id` of a listed program, for example `claude-code`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - version: Version of the program's package.
         """
         request = Request(
@@ -7670,12 +8153,78 @@ class AgentProgramsOperations:
             path_parameters={
                 "programId": program_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[202],
+            takes_key=True,
             body={
                 "version": version,
             },
         )
         answer = await self._requester.request(request)
+        body: ProgramInstallation = answer.body
+        return body
+
+    async def read_installation(
+        self,
+        *,
+        program_id: str,
+    ) -> ProgramInstallation:
+        """Returns the last installation of a program. Fails with `NOT_FOUND` if no running gateway has begun one.
+
+        `GET /api/v1/agent-programs/{programId}/installation`. Requires `credential:manage`.
+
+        Arguments:
+
+        - program_id: The `id` of a listed program, for example `claude-code`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agent-programs/{programId}/installation",
+            path_parameters={
+                "programId": program_id,
+            },
+        )
+        answer = await self._requester.request(request)
+        body: ProgramInstallation = answer.body
+        return body
+
+    async def wait_for_installation(
+        self,
+        *,
+        program_id: str,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> ProgramInstallation:
+        """Repeats `GET /api/v1/agent-programs/{programId}/installation` until the work has ended, and returns it.
+
+        The work has ended if `state` is `complete` or `failed`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+
+        Arguments:
+
+        - program_id: The `id` of a listed program, for example `claude-code`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agent-programs/{programId}/installation",
+            path_parameters={
+                "programId": program_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["complete", "failed"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = await self._requester.wait(request, wait)
         body: ProgramInstallation = answer.body
         return body
 
@@ -7837,10 +8386,17 @@ class SessionMcpServersOperations:
         *,
         session_id: SessionId,
         name: McpServerName,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes an MCP server of a session. A running agent is shut down after its turn. Fails with `NOT_FOUND` for a server of the agent.
 
         `DELETE /api/v1/sessions/{sessionId}/mcp-servers/{name}`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7849,7 +8405,14 @@ class SessionMcpServersOperations:
                 "sessionId": session_id,
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -7968,10 +8531,17 @@ class AgentMcpServersOperations:
         *,
         agent_type: AgentType,
         name: McpServerName,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes an MCP server of an agent. Running agents keep it until they end. Fails with `NOT_FOUND` for a server of the agents file.
 
         `DELETE /api/v1/agents/{agentType}/mcp-servers/{name}`. Requires `config:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7980,7 +8550,14 @@ class AgentMcpServersOperations:
                 "agentType": agent_type,
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -8129,6 +8706,7 @@ class McpServersOperations:
         name: McpServerName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes an MCP server of the tenant. From their next turn on, sessions run without it while no server has its name.
 
@@ -8138,6 +8716,9 @@ class McpServersOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8150,9 +8731,11 @@ class McpServersOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -8275,10 +8858,17 @@ class McpConnectionsOperations:
         self,
         *,
         name: McpServerName,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Disconnects an MCP server. Deletes the caller's tokens, also for running turns, and asks the authorization server to revoke them.
 
         `DELETE /api/v1/me/mcp-connections/{name}`. Requires `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8286,7 +8876,14 @@ class McpConnectionsOperations:
             path_parameters={
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -8327,6 +8924,7 @@ class MeOperations:
         preferences: Mapping[str, Any],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Preferences]:
         """Updates the caller's preferences. Either all changes are applied or none. With `If-Match`, fails with `VERSION_CONFLICT` if
         the preferences have changed since. Exception: a key that `config/*` adds while the request is being processed can go
@@ -8338,6 +8936,9 @@ class MeOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - preferences: New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
         """
         request = Request(
@@ -8348,8 +8949,10 @@ class MeOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "preferences": preferences,
             },
@@ -8482,6 +9085,7 @@ class MeOperations:
         device_id: DeviceId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a device and its configuration. Fails with `NOT_FOUND` if it does not exist.
 
@@ -8491,6 +9095,9 @@ class MeOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8503,9 +9110,11 @@ class MeOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -8596,6 +9205,7 @@ class MembersOperations:
         *,
         user_id: UserId,
         role: RoleName,
+        idempotency_key: Optional[str] = None,
     ) -> Member:
         """Adds a member without an invitation. Fails with `CONFLICT` if the user is a member already.
 
@@ -8603,13 +9213,23 @@ class MembersOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - user_id: ID of the user, or the email address of a former member.
         - role: Predefined or custom role.
         """
         request = Request(
             "POST",
             "/api/v1/members",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[201],
+            takes_key=True,
             body={
                 "userId": user_id,
                 "role": role,
@@ -8644,6 +9264,7 @@ class MembersOperations:
         *,
         user_id: UserId,
         role: RoleName,
+        idempotency_key: Optional[str] = None,
     ) -> Member:
         """Gives a member another role. It applies at once, also to open connections.
 
@@ -8651,6 +9272,9 @@ class MembersOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - role: Predefined or custom role.
         """
         request = Request(
@@ -8659,6 +9283,13 @@ class MembersOperations:
             path_parameters={
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body={
                 "role": role,
             },
@@ -8728,6 +9359,7 @@ class MembersOperations:
         *,
         user_id: UserId,
         successor: Optional[UserId] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a member. Closes their connections, and stops, deletes or transfers everything that acts in their name. Turns and terminals end
         within seconds, also if the gateway is restarted meanwhile. Sessions and files stay.
@@ -8758,6 +9390,9 @@ class MembersOperations:
 
         - successor: Member who becomes the creator of the automations and webhooks, and must be permitted to create automations. By default the caller, or
           else the owner who joined first.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8771,7 +9406,14 @@ class MembersOperations:
                     "successor": successor,
                 },
             ),
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -8779,6 +9421,7 @@ class MembersOperations:
         self,
         *,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Erases the personal data of a former member. The tenant forgets their email address at once. A job deletes their preferences, devices and
         notifications, and their built-in account unless they are an operator or another tenant still knows them. What they wrote stays under their
@@ -8788,6 +9431,12 @@ class MembersOperations:
         address remains in the registry's `-wal` file until that is overwritten. Backups are not changed.
 
         `DELETE /api/v1/members/{userId}/account`. Requires `member:delete`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8795,7 +9444,14 @@ class MembersOperations:
             path_parameters={
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -8890,7 +9546,7 @@ class NotificationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -8982,7 +9638,7 @@ class InboxOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9016,7 +9672,7 @@ class InboxOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9049,7 +9705,7 @@ class InboxOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9090,6 +9746,7 @@ class TenantSettingsOperations:
         settings: Mapping[str, Any],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Settings]:
         """Updates the tenant's settings. Either all changes are applied or none. With `If-Match`, fails with `VERSION_CONFLICT` if the
         settings have changed since. Exception: a key that `config/*` adds while the request is being processed can go undetected.
@@ -9113,6 +9770,9 @@ class TenantSettingsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - settings: New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
         """
         request = Request(
@@ -9123,8 +9783,10 @@ class TenantSettingsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "settings": settings,
             },
@@ -9140,6 +9802,7 @@ class RetentionOperations:
     async def preview(
         self,
         *,
+        idempotency_key: Optional[str] = None,
         policy: Optional[RetentionPolicy] = None,
     ) -> RetentionPreview:
         """Returns the sessions that a retention policy of the tenant would archive or delete now. Changes nothing.
@@ -9148,11 +9811,21 @@ class RetentionOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - policy: Policy to preview. By default the saved one.
         """
         request = Request(
             "POST",
             "/api/v1/retention/preview",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9168,6 +9841,7 @@ class RetentionOperations:
         self,
         *,
         automation_id: AutomationId,
+        idempotency_key: Optional[str] = None,
         policy: Optional[RetentionPolicy] = None,
     ) -> RetentionPreview:
         """Returns the sessions that a retention policy of an automation would archive or delete now. Changes nothing.
@@ -9176,6 +9850,9 @@ class RetentionOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - policy: Policy to preview. By default the saved one.
         """
         request = Request(
@@ -9184,6 +9861,13 @@ class RetentionOperations:
             path_parameters={
                 "automationId": automation_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9268,7 +9952,7 @@ class ProjectsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: Description of the project.
         - metadata: Custom data of the client. The gateway only stores it. Empty by default.
         - agent_type: Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
@@ -9329,6 +10013,7 @@ class ProjectsOperations:
         project_id: ProjectId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[ProjectName] = None,
         description: Optional[str] = None,
         metadata: Optional[Mapping[str, Any]] = None,
@@ -9345,6 +10030,9 @@ class ProjectsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: New description of the project.
         - metadata: Custom data of the client. Replaces the previous data as a whole.
         - agent_type: New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
@@ -9363,8 +10051,10 @@ class ProjectsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9389,6 +10079,7 @@ class ProjectsOperations:
         project_id: ProjectId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a project and its configuration. Its sessions are kept, including their `projectId`. While automations or integrations use it,
         the request fails with `CONFLICT`, which names them.
@@ -9399,6 +10090,9 @@ class ProjectsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9411,9 +10105,11 @@ class ProjectsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -9511,7 +10207,7 @@ class RoomsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - max_size: Maximum number of people; unlimited by default.
         - visibility: Audience of the room; `public` by default.
         - members: Users who are invited, if the room is private.
@@ -9576,6 +10272,7 @@ class RoomsOperations:
         room_id: RoomId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[RoomName] = None,
         description: Union[Optional[RoomDescription], Unset] = UNSET,
         max_size: Union[Optional[RoomCapacity], Unset] = UNSET,
@@ -9594,6 +10291,9 @@ class RoomsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: New description; null to remove it.
         - max_size: New maximum number of people; null for no limit. People who are in the room stay.
         - visibility: New audience. People who may not see the room any longer receive `room_deleted`.
@@ -9613,8 +10313,10 @@ class RoomsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9641,6 +10343,7 @@ class RoomsOperations:
         room_id: RoomId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a room with its events. Its clients receive `room_deleted`. Requires `room:manage` for a room of another user; fails with
         `FORBIDDEN` for a predefined one.
@@ -9651,6 +10354,9 @@ class RoomsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9663,9 +10369,11 @@ class RoomsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -9674,12 +10382,19 @@ class RoomsOperations:
         *,
         room_id: RoomId,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Room]:
         """Invites a member of the tenant to a room. Adds them to `members`, and sends the event `room.invited` with `roomId` and `name` to their
         inbox. Has no effect if they are invited already. Requires the same permissions as changing the room. Fails with `CONFLICT` if `members`
         is full.
 
         `PUT /api/v1/rooms/{roomId}/members/{userId}`. Requires `room:create`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "PUT",
@@ -9688,6 +10403,13 @@ class RoomsOperations:
                 "roomId": room_id,
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -9697,11 +10419,18 @@ class RoomsOperations:
         *,
         room_id: RoomId,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a user from the `members` of a room. In a private room, their connections receive `room_deleted`. Has no effect if they are not
         invited. Everybody can remove themselves; removing others requires the same permissions as changing the room.
 
         `DELETE /api/v1/rooms/{roomId}/members/{userId}`. Requires `room:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9710,7 +10439,14 @@ class RoomsOperations:
                 "roomId": room_id,
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -9927,7 +10663,7 @@ class RoomsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - event: Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it, and with `FORBIDDEN` if `backendOnly` excludes the caller.
         - data: Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.
         - meta: Additional data, which no schema checks.
@@ -10016,15 +10752,29 @@ class RoomTokensOperations:
         self,
         *,
         visitor_id: VisitorId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes the room tokens of a visitor. Closes their connections and streams. Tokens that are issued afterwards are valid.
 
         `POST /api/v1/room-tokens/revoke`. Requires `room:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
             "/api/v1/room-tokens/revoke",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
             body={
                 "visitorId": visitor_id,
             },
@@ -10149,6 +10899,7 @@ class ApiKeysOperations:
         api_key_id: ApiKeyId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[ApiKeyName] = None,
         permissions: Optional[Sequence[Permission]] = None,
         allowed_addresses: Optional[Sequence[AddressRange]] = None,
@@ -10162,6 +10913,9 @@ class ApiKeysOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - permissions: Permissions of the key, as for a new key.
         - allowed_addresses: Addresses from which the key can be used. An empty list allows all.
         - expires_at: Time at which the key expires; null if it does not expire.
@@ -10177,8 +10931,10 @@ class ApiKeysOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -10200,6 +10956,7 @@ class ApiKeysOperations:
         api_key_id: ApiKeyId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an API key, which stops working at once. Deleting a key of another user requires `member:write`.
 
@@ -10209,6 +10966,9 @@ class ApiKeysOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10221,9 +10981,11 @@ class ApiKeysOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -10338,6 +11100,7 @@ class RolesOperations:
         permissions: Sequence[Permission],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         description: Optional[str] = None,
     ) -> Versioned[RoleDefinition]:
         """Creates or replaces a custom role. Its members have the new permissions at once, also on open connections. Nobody can
@@ -10350,6 +11113,9 @@ class RolesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: Purpose of the role.
         - permissions: Permissions that the role grants. The caller must have all of them.
         """
@@ -10364,9 +11130,11 @@ class RolesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[200, 201],
+            takes_key=True,
             body=gathered(
                 {
                     "permissions": permissions,
@@ -10385,6 +11153,7 @@ class RolesOperations:
         name: RoleName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a custom role. Fails with `CONFLICT` if a member has it, and for a predefined role.
 
@@ -10394,6 +11163,9 @@ class RolesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10406,9 +11178,11 @@ class RolesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -10494,6 +11268,36 @@ class JobsOperations:
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
+    async def wait(
+        self,
+        *,
+        job_id: JobId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Job]:
+        """Repeats `GET /api/v1/jobs/{jobId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `done`, `dead` or `cancelled`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/jobs/{jobId}",
+            path_parameters={
+                "jobId": job_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["done", "dead", "cancelled"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = await self._requester.wait(request, wait)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     async def cancel(
         self,
         *,
@@ -10509,7 +11313,7 @@ class JobsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -10544,7 +11348,7 @@ class JobsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -10578,7 +11382,7 @@ class JobsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - type: Type of the jobs.
         """
         request = Request(
@@ -10679,7 +11483,7 @@ class SkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -10720,6 +11524,7 @@ class SkillsOperations:
         self,
         *,
         skill_id: SkillId,
+        idempotency_key: Optional[str] = None,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
         files: Sequence[FileUpload],
@@ -10731,6 +11536,9 @@ class SkillsOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         """
@@ -10743,10 +11551,12 @@ class SkillsOperations:
             headers=gathered(
                 {},
                 {
+                    "idempotency-key": idempotency_key,
                     "if-match": if_match,
                     "if-none-match": if_none_match,
                 },
             ),
+            takes_key=True,
             files=files,
         )
         answer = await self._requester.request(request)
@@ -10758,6 +11568,7 @@ class SkillsOperations:
         skill_id: SkillId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a skill. It is removed from the workspace of a session when its agent starts the next time.
 
@@ -10767,6 +11578,9 @@ class SkillsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10779,9 +11593,11 @@ class SkillsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -10820,7 +11636,7 @@ class SkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -10863,7 +11679,7 @@ class SkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -10907,7 +11723,7 @@ class SkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11265,6 +12081,7 @@ class SignInProvidersOperations:
         name: SignInProviderName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a single sign-on provider, and ends all sessions that began there.
 
@@ -11274,6 +12091,9 @@ class SignInProvidersOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11286,9 +12106,11 @@ class SignInProvidersOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -11322,6 +12144,7 @@ class DirectoriesOperations:
         name: SignInProviderName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         required: Optional[bool] = None,
         emergency_owner: Optional[UserId] = None,
         max_age_minutes: Optional[int] = None,
@@ -11350,6 +12173,9 @@ class DirectoriesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - required: Whether members must use single sign-on. It needs `emergencyOwner`. API keys are not affected. By default false.
         - emergency_owner: ID or email address of the owner who can sign in with a password or passkey although single sign-on is required, and whose role no
           group changes. If they cease to be an owner, the owner who joined first takes their place. Responses have the ID.
@@ -11371,8 +12197,10 @@ class DirectoriesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -11428,10 +12256,17 @@ class DirectoriesOperations:
         self,
         *,
         name: SignInProviderName,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes the SCIM token. Members, and what the directory has sent, stay. Fails with `NOT_FOUND` if there is none. Only owners can do this.
 
         `DELETE /api/v1/sign-in-providers/{name}/scim-token`. Requires `tenant:admin`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11439,7 +12274,14 @@ class DirectoriesOperations:
             path_parameters={
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -11569,7 +12411,7 @@ class CredentialsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - all_tenants: Whether to rotate the key for all tenants of the gateway. Only operators can do this.
         """
         request = Request(
@@ -11599,6 +12441,7 @@ class CredentialsOperations:
         name: CredentialName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a credential. Running agents keep its value until their turn ends.
 
@@ -11608,6 +12451,9 @@ class CredentialsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11620,9 +12466,11 @@ class CredentialsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -11744,6 +12592,7 @@ class PersonalCredentialsOperations:
         name: CredentialName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a credential of the caller. A running turn keeps its value until it ends.
 
@@ -11753,6 +12602,9 @@ class PersonalCredentialsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11765,9 +12617,11 @@ class PersonalCredentialsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -11782,7 +12636,7 @@ class PersonalSignInsOperations:
         agent_type: AgentType,
         method_id: Optional[str] = None,
     ) -> AgentSignIn:
-        """Starts a sign-in of the caller at the provider of an agent. Read it until it has a `url`, and then until it has ended. It fails after
+        """Starts a sign-in of the caller at the provider of an agent. Wait until it has a `url`, and then until it has ended. It fails after
         `agentSignInTimeout`, and if the agent has no sign-in that the gateway can store. A running sign-in of the caller on the same gateway
         is cancelled.
 
@@ -11830,6 +12684,42 @@ class PersonalSignInsOperations:
             },
         )
         answer = await self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    async def wait(
+        self,
+        *,
+        sign_in_id: Uuid,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> AgentSignIn:
+        """Repeats `GET /api/v1/me/agent-sign-ins/{signInId}` until the work has ended, and returns it.
+
+        The work has ended if `status` is `complete`, `failed` or `cancelled`.
+        A wait also ends for a person, if `status` is `waiting`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+
+        Arguments:
+
+        - sign_in_id: ID of the sign-in.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/agent-sign-ins/{signInId}",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+        )
+        wait = Wait(
+            "status",
+            ["complete", "failed", "cancelled"],
+            ["waiting"],
+            until_final,
+            timeout,
+        )
+        answer = await self._requester.wait(request, wait)
         body: AgentSignIn = answer.body
         return body
 
@@ -11943,10 +12833,17 @@ class PersonalSignedInAgentsOperations:
         self,
         *,
         agent_type: AgentType,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Signs the caller out of an agent. Deletes the stored sign-in, without revoking it at the provider.
 
         `DELETE /api/v1/me/signed-in-agents/{agentType}`. Requires `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11954,7 +12851,14 @@ class PersonalSignedInAgentsOperations:
             path_parameters={
                 "agentType": agent_type,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -12016,10 +12920,17 @@ class SignedInAgentsOperations:
         self,
         *,
         agent_type: AgentType,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Signs an agent out. Deletes the sign-in that the list has, without revoking it at the provider.
 
         `DELETE /api/v1/signed-in-agents/{agentType}`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12027,7 +12938,14 @@ class SignedInAgentsOperations:
             path_parameters={
                 "agentType": agent_type,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -12035,11 +12953,18 @@ class SignedInAgentsOperations:
         self,
         *,
         agent_type: AgentType,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Makes an unused sign-in the caller's personal one in their tenant. Fails with `FORBIDDEN` if the operators' journal shows that somebody
         else has made it. Fails with `CONFLICT` if the caller has a personal sign-in of the agent, and in development mode.
 
         `POST /api/v1/signed-in-agents/{agentType}/claim`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -12047,7 +12972,14 @@ class SignedInAgentsOperations:
             path_parameters={
                 "agentType": agent_type,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -12144,10 +13076,17 @@ class InvitationsOperations:
         self,
         *,
         invitation_id: InvitationId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an invitation, which can no longer be accepted. Fails with `NOT_FOUND` if it does not exist or was accepted.
 
         `DELETE /api/v1/invitations/{invitationId}`. Requires `member:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12155,7 +13094,14 @@ class InvitationsOperations:
             path_parameters={
                 "invitationId": invitation_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -12389,6 +13335,7 @@ class IntegrationsOperations:
         integration: IntegrationName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Disconnects a service and deletes its secrets. Fails with `NOT_FOUND` if it is not connected.
 
@@ -12398,6 +13345,9 @@ class IntegrationsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12410,9 +13360,11 @@ class IntegrationsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -12526,6 +13478,7 @@ class WebhooksOperations:
         webhook_id: WebhookId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         url: Optional[WebhookUrl] = None,
         types: Optional[EntryTypePrefixes] = None,
         description: Union[Optional[WebhookDescription], Unset] = UNSET,
@@ -12539,6 +13492,9 @@ class WebhooksOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: New description; null to remove it.
         - enabled: Whether the endpoint receives new entries. Entries that are written while it is disabled are not sent later.
         """
@@ -12553,8 +13509,10 @@ class WebhooksOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -12576,6 +13534,7 @@ class WebhooksOperations:
         webhook_id: WebhookId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a webhook with its deliveries.
 
@@ -12585,6 +13544,9 @@ class WebhooksOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12597,9 +13559,11 @@ class WebhooksOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -12617,7 +13581,7 @@ class WebhooksOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -12735,7 +13699,7 @@ class WebhooksOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -12830,7 +13794,7 @@ class TenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: Display name. The ID by default.
         - note: Empty by default.
         """
@@ -12877,12 +13841,43 @@ class TenantsOperations:
         answer = await self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
+    async def wait(
+        self,
+        *,
+        tenant_id: TenantId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Tenant]:
+        """Repeats `GET /api/v1/tenants/{tenantId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `active`, `suspended`, `archived` or `purged`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/tenants/{tenantId}",
+            path_parameters={
+                "tenantId": tenant_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["active", "suspended", "archived", "purged"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = await self._requester.wait(request, wait)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     async def update(
         self,
         *,
         tenant_id: TenantId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[TenantName] = None,
         note: Optional[TenantNote] = None,
     ) -> Versioned[Tenant]:
@@ -12894,6 +13889,9 @@ class TenantsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "PATCH",
@@ -12906,8 +13904,10 @@ class TenantsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -12959,7 +13959,7 @@ class TenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -12992,7 +13992,7 @@ class TenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13026,7 +14026,7 @@ class TenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13072,7 +14072,7 @@ class TenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: The current name of the tenant, as a confirmation.
         """
         request = Request(
@@ -13136,6 +14136,7 @@ class FlagsOperations:
         flags: Sequence[Flag],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[FlagSet]:
         """Replaces all flags. They apply at once, and connected clients receive `flags_changed`. Fails with `INVALID_MESSAGE` if two flags have
         the same name, or if a flag is both on and off for a tenant.
@@ -13146,6 +14147,9 @@ class FlagsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - flags: Flags with different names. Responses order them by name.
         """
         request = Request(
@@ -13156,8 +14160,10 @@ class FlagsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "flags": flags,
             },
@@ -13270,7 +14276,7 @@ class GatewaysOperations:
         - accept_loss: Lets the gateway exit although it has `unstoredSessions`. Also applies to a drain that has begun.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13506,7 +14512,7 @@ class StorageOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: A session that the caller can see; with `session:manage`, any of the tenant. By default, all sessions in the caller's `scope`, except
           those that a client has open.
         """
@@ -13830,7 +14836,7 @@ class BillingOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - note: Reason of the grant, for example the number of an invoice.
         """
         request = Request(
@@ -13874,6 +14880,7 @@ class BillingOperations:
         *,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         tenant: Optional[SpendingLimits] = None,
         each_member: Optional[SpendingLimits] = None,
         members: Optional[Mapping[str, SpendingLimits]] = None,
@@ -13891,6 +14898,9 @@ class BillingOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - tenant: Limits for the tenant as a whole.
         - each_member: Default limits of each member.
         - members: Limits for certain members, by user ID. Each amount replaces only the same amount of `eachMember`. At most `memberLimits`.
@@ -13907,8 +14917,10 @@ class BillingOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -14011,7 +15023,7 @@ class AutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - agent_type: Agent that does the work. By default that of the project, or the default agent of the gateway.
         - project_id: Project of the sessions.
         - prompt: Prompt of each run. Required unless there are `steps`.
@@ -14080,6 +15092,7 @@ class AutomationsOperations:
         self,
         *,
         triggers: AutomationTriggers,
+        idempotency_key: Optional[str] = None,
         count: Optional[int] = None,
     ) -> PlannedRuns:
         """Returns the times at which triggers would start runs if they were set now. Creates nothing.
@@ -14088,11 +15101,21 @@ class AutomationsOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - count: Number of times.
         """
         request = Request(
             "POST",
             "/api/v1/automations/preview",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {
                     "triggers": triggers,
@@ -14228,6 +15251,7 @@ class AutomationsOperations:
         automation_id: AutomationId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an automation with its runs, and stops those that have not ended. For automations of others, requires `automation:manage`.
 
@@ -14237,6 +15261,9 @@ class AutomationsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -14249,9 +15276,11 @@ class AutomationsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 
@@ -14269,7 +15298,7 @@ class AutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -14305,7 +15334,7 @@ class AutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -14339,7 +15368,7 @@ class AutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -14492,6 +15521,38 @@ class AutomationRunsOperations:
         body: RecordedRun = answer.body
         return body
 
+    async def wait(
+        self,
+        *,
+        run_id: AutomationRunId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> RecordedRun:
+        """Repeats `GET /api/v1/automation-runs/{runId}` until the work has ended, and returns it.
+
+        The work has ended if `status` is `succeeded`, `failed`, `cancelled`, `skipped` or `missed`.
+        A wait also ends for a person, if `status` is `waiting` or `needsPerson` is true.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/automation-runs/{runId}",
+            path_parameters={
+                "runId": run_id,
+            },
+        )
+        wait = Wait(
+            "status",
+            ["succeeded", "failed", "cancelled", "skipped", "missed"],
+            ["waiting"],
+            until_final,
+            timeout,
+        )
+        answer = await self._requester.wait(request, wait)
+        body: RecordedRun = answer.body
+        return body
+
     async def cancel(
         self,
         *,
@@ -14507,7 +15568,7 @@ class AutomationRunsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -14543,7 +15604,7 @@ class AutomationRunsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -14587,7 +15648,7 @@ class AutomationRunStepsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - approved: Whether the run continues.
         - comment: Comment for the steps that follow.
         """
@@ -14701,7 +15762,7 @@ class ExportsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: The session to export. Required if `what` is `session`, and not allowed otherwise.
         """
         request = Request(
@@ -14744,6 +15805,36 @@ class ExportsOperations:
             },
         )
         answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def wait(
+        self,
+        *,
+        export_id: JobId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Export]:
+        """Repeats `GET /api/v1/exports/{exportId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `done`, `failed` or `cancelled`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/exports/{exportId}",
+            path_parameters={
+                "exportId": export_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["done", "failed", "cancelled"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = await self._requester.wait(request, wait)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
     async def problems(
@@ -14904,7 +15995,7 @@ class ImportsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - file_id: An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
           or tar archive of such logs. If the caller has uploaded it and no prompt has used it, only they can read it from now on, also after a
           dry run.
@@ -14958,6 +16049,36 @@ class ImportsOperations:
             },
         )
         answer = await self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    async def wait(
+        self,
+        *,
+        import_id: JobId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Import]:
+        """Repeats `GET /api/v1/imports/{importId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `done`, `failed` or `cancelled`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/imports/{importId}",
+            path_parameters={
+                "importId": import_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["done", "failed", "cancelled"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = await self._requester.wait(request, wait)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
     async def problems(
@@ -15216,7 +16337,7 @@ class GithubOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - body: Text in Markdown.
         """
         request = Request(
@@ -15352,7 +16473,7 @@ class GithubOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - body: Text in Markdown.
         """
         request = Request(
@@ -15464,7 +16585,7 @@ class GithubOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - body: Text in Markdown.
         - head: Branch with the changes.
         - base: Branch that the changes are for.
@@ -15587,6 +16708,7 @@ class PairedDevicesOperations:
         self,
         *,
         paired_device_id: PairedDeviceId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes a paired device. Closes its connections, ends its push messages, and stops what it has started:
         - the turns that it has sent, steered or edited, also queued ones
@@ -15596,6 +16718,12 @@ class PairedDevicesOperations:
         The automations that it has created, changed or resumed are paused, and their runs are cancelled.
 
         `DELETE /api/v1/paired-devices/{pairedDeviceId}`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -15603,7 +16731,14 @@ class PairedDevicesOperations:
             path_parameters={
                 "pairedDeviceId": paired_device_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         await self._requester.request(request)
 

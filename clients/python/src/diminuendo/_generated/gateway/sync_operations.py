@@ -29,6 +29,7 @@ from ..._requester import (
     Request,
     ServerSentEvent,
     Versioned,
+    Wait,
 )
 from ...sync.requester import SyncRequester
 from .types import (
@@ -838,7 +839,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - agent_type: Agent type to run, as listed by `GET /api/v1/agents`. Required unless the project has a default.
         - name: Display name of the session. A session without one is named after the first line of its first prompt.
         - visibility: Audience of the session. By default the tenant's setting `sessions.defaultVisibility`, or else `tenant`.
@@ -920,6 +921,7 @@ class SyncSessionsOperations:
         session_id: SessionId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[SessionName] = None,
         visibility: Optional[SessionVisibility] = None,
         project_id: Union[Optional[ProjectId], Unset] = UNSET,
@@ -933,6 +935,9 @@ class SyncSessionsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: New name of the session.
         - visibility: New audience. Requires `session:manage` for a session of another user. People who cannot see the session any longer receive
           `session_deleted`. `private` fails with `INVALID_STATE` if a shared thread in Slack or Linear shows the session. The attempts of
@@ -951,8 +956,10 @@ class SyncSessionsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -974,6 +981,7 @@ class SyncSessionsOperations:
         session_id: SessionId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a session with its log, workspace and configuration. A running turn is stopped. For its creator, `session:delete_own` suffices.
 
@@ -983,6 +991,9 @@ class SyncSessionsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -995,9 +1006,11 @@ class SyncSessionsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -1016,7 +1029,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -1049,7 +1062,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -1146,7 +1159,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - text: Text of the prompt.
         - written_by: Set it to `gateway` when passing on a prompt that the gateway has written, such as that for conflicts. Clients then show it as such.
         - client_turn_id: Turn ID chosen by the client. A turn that is sent again with the same ID is not run again.
@@ -1202,7 +1215,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -1238,7 +1251,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - content: Text of the guidance.
         """
         request = Request(
@@ -1282,7 +1295,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - request_id: The question or permission request to answer.
         - answers: Answers to a question, by the names of its fields.
         - option_id: The chosen option. Required for a permission request, unless it is dismissed.
@@ -1336,7 +1349,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - turn_id: First turn to rewind.
         - confirm: Confirms the deletions and the changes of the repository that the preview of the rewind shows. In a session that works in place, a
           rewind that would delete a file or change HEAD, a branch or the index fails with `CONFLICT` without it. Other sessions do not need it.
@@ -1386,7 +1399,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - path: Path of the file, relative to the workspace.
         - iteration: Number of the version, as listed by `GET /api/v1/sessions/{sessionId}/files/history`.
         """
@@ -1569,7 +1582,7 @@ class SyncSessionsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - seq: Sequence number of the last event to copy. By default, the whole log is copied. Among several turns from one run of the agent's
           terminal interface, the copy continues to the end of the last one.
         - name: Name of the new session. By default that of the original session.
@@ -1696,15 +1709,32 @@ class SyncPreparedSessionOperations:
         )
         self._requester.request(request)
 
-    def discard(self) -> None:
+    def discard(
+        self,
+        *,
+        idempotency_key: Optional[str] = None,
+    ) -> None:
         """Discards the caller's prepared session before it expires. Also succeeds if there is none.
 
         `DELETE /api/v1/prepared-session`. Requires `session:create`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
             "/api/v1/prepared-session",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -1778,7 +1808,7 @@ class SyncTurnsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - prefer: `wait=N` (RFC 7240) makes the gateway respond after at most N seconds, with status 202 if the work has not ended. Repeat the request
           with the same `Idempotency-Key` to wait again; the SDKs do so unless you set this header. Other preferences have no effect.
         - text: Text of the prompt.
@@ -2279,6 +2309,7 @@ class SyncSessionInvitationsOperations:
         *,
         session_id: SessionId,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Session]:
         """Invites a member of the tenant to a session. While it is private, they can do in it what their role permits. Has no effect if they are
         invited already. Requires `session:manage` for a session of another user. Fails with `CONFLICT` if `members` is full. The member
@@ -2289,6 +2320,9 @@ class SyncSessionInvitationsOperations:
         Arguments:
 
         - user_id: ID or email address of the member.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "PUT",
@@ -2297,6 +2331,13 @@ class SyncSessionInvitationsOperations:
                 "sessionId": session_id,
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -2306,6 +2347,7 @@ class SyncSessionInvitationsOperations:
         *,
         session_id: SessionId,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a user from the `members` of a session. In a private session, their connections receive `session_deleted`, and their streams,
         terminals and previews end. Everybody can remove themselves; removing others requires the same permissions as inviting them.
@@ -2315,6 +2357,9 @@ class SyncSessionInvitationsOperations:
         Arguments:
 
         - user_id: ID or email address of the member.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -2323,7 +2368,14 @@ class SyncSessionInvitationsOperations:
                 "sessionId": session_id,
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -2384,6 +2436,7 @@ class SyncPrivateSessionsOperations:
         self,
         *,
         private_session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Session]:
         """Opens a private session of another user. Adds the caller to its `members`, where its creator sees them, and records `session.opened` in
         the audit log. Has no effect if the caller can see the session already. For an attempt of a comparison,
@@ -2394,6 +2447,9 @@ class SyncPrivateSessionsOperations:
         Arguments:
 
         - private_session_id: ID of the session.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -2401,6 +2457,13 @@ class SyncPrivateSessionsOperations:
             path_parameters={
                 "privateSessionId": private_session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -2435,6 +2498,7 @@ class SyncSessionQueueOperations:
         *,
         session_id: SessionId,
         turn_id: TurnId,
+        idempotency_key: Optional[str] = None,
         text: Optional[Prompt] = None,
         position: Optional[int] = None,
     ) -> TurnReceipt:
@@ -2444,6 +2508,9 @@ class SyncSessionQueueOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - text: New prompt.
         - position: New position in the queue, starting at 1. A position beyond the end moves the turn to the end.
         """
@@ -2454,6 +2521,13 @@ class SyncSessionQueueOperations:
                 "sessionId": session_id,
                 "turnId": turn_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -2471,10 +2545,17 @@ class SyncSessionQueueOperations:
         *,
         session_id: SessionId,
         turn_id: TurnId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Withdraws a queued turn, and releases its credits. Fails with `TURN_NOT_QUEUED` if it has started in the meantime.
 
         `DELETE /api/v1/sessions/{sessionId}/queue/{turnId}`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -2483,7 +2564,14 @@ class SyncSessionQueueOperations:
                 "sessionId": session_id,
                 "turnId": turn_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -2496,6 +2584,7 @@ class SyncSessionPausesOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
         agent_type: Optional[AgentType] = None,
     ) -> None:
         """Continues a paused session now: first the interrupted work, then the queued turns. Fails with `INVALID_STATE` if the session is not
@@ -2505,6 +2594,9 @@ class SyncSessionPausesOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - agent_type: Agent that takes over the files, with excerpts of the conversation as its summary. By default the agent stays.
         """
         request = Request(
@@ -2513,7 +2605,14 @@ class SyncSessionPausesOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -2527,11 +2626,18 @@ class SyncSessionPausesOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Ends a pause without continuing: withdraws the interrupted work and all queued turns. Fails with `INVALID_STATE` if the session is not
         paused.
 
         `POST /api/v1/sessions/{sessionId}/pause/stop`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -2539,7 +2645,14 @@ class SyncSessionPausesOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -2553,6 +2666,7 @@ class SyncLimitChoicesOperations:
         *,
         agent_type: AgentType,
         action: Literal["wait", "ask", "switch"],
+        idempotency_key: Optional[str] = None,
         to: Optional[AgentType] = None,
     ) -> LimitChoice:
         """Sets the caller's standing choice for a usage limit of an agent. It applies to their turns, except in the sessions of automations,
@@ -2562,6 +2676,9 @@ class SyncLimitChoicesOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - action: `wait`: continue when the limit resets. `ask`: continue only on request. `switch`: let another agent take over.
         - to: The agent that takes over. Required with `switch`, and not permitted otherwise.
         """
@@ -2571,6 +2688,13 @@ class SyncLimitChoicesOperations:
             path_parameters={
                 "agentType": agent_type,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {
                     "action": action,
@@ -2613,6 +2737,7 @@ class SyncSessionSettingsOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
         mode_id: Optional[str] = None,
         options: Optional[Mapping[str, Union[OptionValue, bool]]] = None,
         reset: Optional[bool] = None,
@@ -2624,6 +2749,9 @@ class SyncSessionSettingsOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - mode_id: ID of the new mode.
         - options: New values of options, by option ID.
         - reset: True to discard all values that were chosen for the session, and to restart the agent without them, before the other fields are
@@ -2635,6 +2763,13 @@ class SyncSessionSettingsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -2679,6 +2814,7 @@ class SyncSessionValuesOperations:
         values: Mapping[str, Any],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[SessionValueSet]:
         """Sets values that the agent of a session can read, also within a turn. Either all changes are applied or none. `If-Match` works as it
         does for the tenant's settings. The agent's model can see the values, so store secrets as credentials instead.
@@ -2702,6 +2838,9 @@ class SyncSessionValuesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - values: Values of any JSON type. Each key is a `ConfigKey`, and the limit `configPatchKeys` applies to a request. In a request, null deletes a
           key, and omitted keys stay unchanged.
         """
@@ -2716,8 +2855,10 @@ class SyncSessionValuesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "values": values,
             },
@@ -3130,7 +3271,7 @@ class SyncSessionConversationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - summary: Summary that the agent receives in place of the earlier turns. By default it receives nothing of them.
         - agent_type: Agent type of the session from now on. By default it keeps its agent, mode and options. Another agent starts with the settings of a new
           session. Choosing one needs `session:create`, and in a tenant that restricts approvals the right to approve.
@@ -3183,7 +3324,7 @@ class SyncSessionConversationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -3305,7 +3446,7 @@ class SyncSessionProcessesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - command: Command for the shell, on one line. By default the shell is interactive.
         - is_agent: Opens the terminal interface of the session's agent with its conversation, in place of `command`, or returns the one that is running.
           Until it ends, turns fail with `INVALID_STATE`, and changes such as a rewind with `TURN_IN_PROGRESS`. The session then gets its turns.
@@ -3353,10 +3494,17 @@ class SyncSessionProcessesOperations:
         *,
         session_id: SessionId,
         process_id: ProcessId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Ends a process as if its terminal were closed, and removes it from the list. For the agent, it responds once the session has the turns.
 
         `DELETE /api/v1/sessions/{sessionId}/processes/{processId}`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -3365,7 +3513,14 @@ class SyncSessionProcessesOperations:
                 "sessionId": session_id,
                 "processId": process_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -3455,7 +3610,7 @@ class SyncRepositoriesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - kind: See `RepositoryKind`.
         - location: Absolute path of a folder on the gateway's machine, or URL of the repository without a user name and password.
         - name: Display name. By default the last part of `location`.
@@ -3528,12 +3683,43 @@ class SyncRepositoriesOperations:
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
+    def wait(
+        self,
+        *,
+        repository_id: RepositoryId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Repository]:
+        """Repeats `GET /api/v1/repositories/{repositoryId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `ready` or `failed`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/repositories/{repositoryId}",
+            path_parameters={
+                "repositoryId": repository_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["ready", "failed"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     def update(
         self,
         *,
         repository_id: RepositoryId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[RepositoryTitle] = None,
         location: Optional[str] = None,
         credential: Union[Optional[CredentialName], Unset] = UNSET,
@@ -3563,6 +3749,9 @@ class SyncRepositoriesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: New display name.
         - location: New path or URL, which is checked like that of a new repository of the same kind. Existing sessions then fetch from it, and push and
           deliver to it. If the repository keeps a credential, the caller also needs `credential:manage`.
@@ -3610,8 +3799,10 @@ class SyncRepositoriesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -3648,6 +3839,7 @@ class SyncRepositoriesOperations:
         repository_id: RepositoryId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a repository from the gateway. Its folder or server is not changed. Its sessions keep their clones, but can no longer fetch, push
         or deliver. While projects or automations use it, the request fails with `CONFLICT`, which names them.
@@ -3660,6 +3852,9 @@ class SyncRepositoriesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -3672,9 +3867,11 @@ class SyncRepositoriesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -3902,11 +4099,18 @@ class SyncRepositorySetupsOperations:
         self,
         *,
         repository_id: RepositoryId,
+        idempotency_key: Optional[str] = None,
     ) -> SetupFile:
         """Returns the saved settings as `diminuendo.json`, and writes that file into a folder. It is not committed. Fails with `CONFLICT` if the
         present file is invalid, or has settings that nobody has reviewed.
 
         `POST /api/v1/repositories/{repositoryId}/setup/file`. Requires `integration:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -3914,6 +4118,13 @@ class SyncRepositorySetupsOperations:
             path_parameters={
                 "repositoryId": repository_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = self._requester.request(request)
         body: SetupFile = answer.body
@@ -3976,6 +4187,7 @@ class SyncPermissionRulesOperations:
         self,
         *,
         rule_id: Uuid,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Withdraws a permission rule of the caller. It ends at once, also in running turns.
 
@@ -3984,6 +4196,9 @@ class SyncPermissionRulesOperations:
         Arguments:
 
         - rule_id: ID of the rule.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -3991,7 +4206,14 @@ class SyncPermissionRulesOperations:
             path_parameters={
                 "ruleId": rule_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -4037,12 +4259,19 @@ class SyncSessionHostGrantsOperations:
         session_id: SessionId,
         host: HostAndPort,
         scope: HostGrantScope,
+        idempotency_key: Optional[str] = None,
     ) -> HostGrant:
         """Permits a host for the session or its repository, also for running programs. The scope `repository` also needs `integration:manage`.
         Fails with `FORBIDDEN` for an API key, because an agent may hold one, and with `CONFLICT` if the grant exists. Fails with
         `INVALID_STATE` if the operator or the restrictions of the session exclude the host, if there is no repository, and beyond `hostGrants`.
 
         `POST /api/v1/sessions/{sessionId}/host-grants`. Requires `session:write` and `host:grant`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -4050,7 +4279,14 @@ class SyncSessionHostGrantsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[201],
+            takes_key=True,
             body={
                 "host": host,
                 "scope": scope,
@@ -4065,6 +4301,7 @@ class SyncSessionHostGrantsOperations:
         *,
         session_id: SessionId,
         grant_id: Uuid,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes a host grant with the scope `session`. New connections fail at once, and open ones are closed.
 
@@ -4073,6 +4310,9 @@ class SyncSessionHostGrantsOperations:
         Arguments:
 
         - grant_id: ID of the grant.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4081,7 +4321,14 @@ class SyncSessionHostGrantsOperations:
                 "sessionId": session_id,
                 "grantId": grant_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -4142,6 +4389,7 @@ class SyncHostGrantsOperations:
         self,
         *,
         grant_id: Uuid,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes a host grant of a repository. New connections fail at once, and open ones are closed.
 
@@ -4150,6 +4398,9 @@ class SyncHostGrantsOperations:
         Arguments:
 
         - grant_id: ID of the grant.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -4157,7 +4408,14 @@ class SyncHostGrantsOperations:
             path_parameters={
                 "grantId": grant_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -4369,7 +4627,7 @@ class SyncSessionCommitsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - message: Message of the commit.
         - tree: Tree of the working files that was reviewed: `to` of the changes.
         - paths: Files with uncommitted changes to commit. By default all but the `personal` ones. A renamed file needs both of its paths.
@@ -4445,7 +4703,7 @@ class SyncSessionCommitsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - commit: A commit of the session. For `apply` it can also be a checkpoint.
         - how: Way of the delivery.
         - replaces: For `branch`: the commit of the folder's branch that may be replaced although `commit` does not contain it.
@@ -4512,7 +4770,7 @@ class SyncSessionDraftsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - plain: If true, no agent is asked, and the response comes at once: with an earlier draft of the same state, or else with plain texts.
         - paths: Files with uncommitted changes that the commit will have. By default all but the `personal` ones that the session has not edited.
         """
@@ -4606,7 +4864,7 @@ class SyncSessionBranchOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - action: `continue` and `abort` end the unfinished operation. They fail with `INVALID_MESSAGE` together with `from` or `method`. Aborting an
           update drops later edits only in the files that had conflicts, and fails if others are in the way.
         - from_: The comparison of the branch's state whose commits the session gets. By default `base`.
@@ -4669,7 +4927,7 @@ class SyncSessionDiscardsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - from_: Tree before the changes: `from` of a review.
         - to: Tree with the changes: `to` of that review.
         - path: Path of the file.
@@ -4727,7 +4985,7 @@ class SyncSessionDiscardsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - overwrite: If true, later edits of the file that are in the way are discarded first. That is a further discard, which can be undone.
         """
         request = Request(
@@ -4820,7 +5078,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - commit: A commit of the session.
         - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
         - skip_hooks: If true, no hook runs.
@@ -4910,7 +5168,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - commit: A commit of the session.
         - replaces: The commit of the branch at the server that may be replaced although `commit` does not contain it.
         - skip_hooks: If true, no hook runs.
@@ -4989,7 +5247,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - ids: Threads and checks to send, whatever their status. By default those that are `new`.
         """
         request = Request(
@@ -5041,7 +5299,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - commit: The commit that the caller has reviewed, which must be the newest of the pull request.
         - method: One of `merge.methods` of the pull request; by default the first.
         - auto: If true and the server does not allow the merge yet, turns on its automatic merge. That requires `merge.autoMerge`. The next push of
@@ -5080,11 +5338,18 @@ class SyncSessionPullRequestsOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> SessionPullRequest:
         """Turns off the automatic merge of the session's pull request at its server. Succeeds without a change if it is off. Fails with
         `INVALID_STATE` if the pull request is not open.
 
         `DELETE /api/v1/sessions/{sessionId}/pull-request/auto-merge`. Requires `session:write` and `credential:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -5092,6 +5357,13 @@ class SyncSessionPullRequestsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = self._requester.request(request)
         body: SessionPullRequest = answer.body
@@ -5116,7 +5388,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - body: Text in Markdown. A reply to a comment on the whole pull request may become a separate comment.
         - resolve: If true, also resolves the thread, which must have `canResolve`.
         """
@@ -5166,7 +5438,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - reviewers: People and teams to ask. Somebody who has reviewed already is asked again.
         """
         request = Request(
@@ -5207,7 +5479,7 @@ class SyncSessionPullRequestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - names: Names of the checks. By default all that have `canRerun`.
         """
         request = Request(
@@ -5239,12 +5511,19 @@ class SyncSessionPullRequestsOperations:
         self,
         *,
         session_id: SessionId,
+        idempotency_key: Optional[str] = None,
     ) -> SessionPullRequest:
         """Deletes the branch of the session's merged pull request at its server. Succeeds without a change if it is deleted already. Fails with
         `INVALID_STATE` if the pull request is not merged or the branch is not the session's, and with `CONFLICT` if the branch has newer commits
         or another open pull request.
 
         `DELETE /api/v1/sessions/{sessionId}/pull-request/branch`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -5252,6 +5531,13 @@ class SyncSessionPullRequestsOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = self._requester.request(request)
         body: SessionPullRequest = answer.body
@@ -5267,6 +5553,7 @@ class SyncSessionBranchNamesOperations:
         *,
         session_id: SessionId,
         name: GitReference,
+        idempotency_key: Optional[str] = None,
     ) -> BranchName:
         """Renames the session's branch, in its clone and in `source.branch`. What was pushed or delivered before keeps its name, and pushes go to
         the branch of an open pull request until that is merged or closed. Fails with `INVALID_STATE` if the session has no `source`,
@@ -5282,6 +5569,9 @@ class SyncSessionBranchNamesOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: Name under which the session's work is pushed, proposed and delivered.
         """
         request = Request(
@@ -5290,6 +5580,13 @@ class SyncSessionBranchNamesOperations:
             path_parameters={
                 "sessionId": session_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body={
                 "name": name,
             },
@@ -5326,7 +5623,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - text: Text of the prompt.
         - attachments: Files sent with the text.
         - seq: Sequence number of the last event that the attempts begin with. By default, they begin with the whole log.
@@ -5380,7 +5677,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: Session that the attempts would be forked from.
         - repository_id: Repository of a new task. With `sessionId`, any other than that of the session fails with `NOT_FOUND`.
         - project_id: Project of a new task.
@@ -5486,6 +5783,37 @@ class SyncComparisonsOperations:
             },
         )
         answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def wait(
+        self,
+        *,
+        comparison_id: ComparisonId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Comparison]:
+        """Repeats `GET /api/v1/comparisons/{comparisonId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `ready`, `stopped` or `kept`.
+        A wait also ends for a person, if `needsPerson` is true.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/comparisons/{comparisonId}",
+            path_parameters={
+                "comparisonId": comparison_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["ready", "stopped", "kept"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
     def read_run(
@@ -5635,7 +5963,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: Session of the attempt.
         """
         request = Request(
@@ -5673,7 +6001,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -5709,7 +6037,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: Session of the attempt.
         """
         request = Request(
@@ -5748,7 +6076,7 @@ class SyncComparisonsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -5794,7 +6122,7 @@ class SyncReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - agent_type: Agent that reviews. By default that of the repository's `autoReview`, else another one than the author if one is set up.
         - settings: Mode, model and other options of the reviewer, as in `NewSession`.
         - text: Further instructions for the reviewer, such as what to look at.
@@ -5941,6 +6269,39 @@ class SyncReviewsOperations:
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
+    def wait(
+        self,
+        *,
+        session_id: SessionId,
+        review_id: ReviewId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Review]:
+        """Repeats `GET /api/v1/sessions/{sessionId}/reviews/{reviewId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `ready`, `stopped` or `failed`.
+        A wait also ends for a person, if `state` is `waiting` or `needsPerson` is true.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/reviews/{reviewId}",
+            path_parameters={
+                "sessionId": session_id,
+                "reviewId": review_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["ready", "stopped", "failed"],
+            ["waiting"],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     def send(
         self,
         *,
@@ -5959,7 +6320,7 @@ class SyncReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - numbers: The findings. By default all reproduced ones that are neither dismissed nor fixed.
         - text: Text that precedes them in the prompt.
         """
@@ -6009,7 +6370,7 @@ class SyncReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - dismissed: False undoes a dismissal.
         """
         request = Request(
@@ -6055,7 +6416,7 @@ class SyncReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6091,7 +6452,7 @@ class SyncReviewsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6132,7 +6493,7 @@ class SyncSessionTestsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6169,6 +6530,37 @@ class SyncSessionTestsOperations:
             },
         )
         answer = self._requester.request(request)
+        body: SessionTestRun = answer.body
+        return body
+
+    def wait(
+        self,
+        *,
+        session_id: SessionId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> SessionTestRun:
+        """Repeats `GET /api/v1/sessions/{sessionId}/tests` until the work has ended, and returns it.
+
+        The work has ended if `status` is `passed`, `failed`, `incompatible`, `timed_out`, `error` or `cancelled`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/tests",
+            path_parameters={
+                "sessionId": session_id,
+            },
+        )
+        wait = Wait(
+            "status",
+            ["passed", "failed", "incompatible", "timed_out", "error", "cancelled"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
         body: SessionTestRun = answer.body
         return body
 
@@ -6229,7 +6621,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - tree: Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved.
         - confirm_unread: Tree of the working files, to confirm that the caller has read what is left of an earlier landing's repair. Without it, such a session
           fails with `CONFLICT` and a detail for `/body/confirmUnread`: `must be TO to approve the changes since FROM`. A diff or patch of the
@@ -6400,6 +6792,39 @@ class SyncLandingsOperations:
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
+    def wait(
+        self,
+        *,
+        session_id: SessionId,
+        landing_id: LandingId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Landing]:
+        """Repeats `GET /api/v1/sessions/{sessionId}/landings/{landingId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `landed`, `ready` or `stopped`.
+        A wait also ends for a person, if `state` is `held` or `needsPerson` is true.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/sessions/{sessionId}/landings/{landingId}",
+            path_parameters={
+                "sessionId": session_id,
+                "landingId": landing_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["landed", "ready", "stopped"],
+            ["held"],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     def approve(
         self,
         *,
@@ -6421,7 +6846,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - tree: Tree of the working files that was reviewed: `to` of the changes. By default the present files are approved.
         """
         request = Request(
@@ -6471,7 +6896,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - comment: Tells the agent what was wrong with the repair, or what to do instead.
         """
         request = Request(
@@ -6516,7 +6941,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - reviewer: Agent that reads it, and the new code of further repairs. By default the landing's reviewer, or else the default of `NewReview`.
         """
         request = Request(
@@ -6564,7 +6989,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6604,7 +7029,7 @@ class SyncLandingsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -6734,7 +7159,7 @@ class SyncFilesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - keep: Keep the files visible to others, even if their first use is in a private session.
         - draft: Hide the files from others until a prompt uses them, for example one in a private session. If none does, they are deleted after
           `unusedUploadTime`. Excludes `keep`.
@@ -6785,6 +7210,7 @@ class SyncFilesOperations:
         self,
         *,
         file_id: FileId,
+        idempotency_key: Optional[str] = None,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
         permanent: Optional[bool] = None,
@@ -6797,6 +7223,9 @@ class SyncFilesOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         - permanent: Remove the file at once and free its quota, also if it is deleted already. It cannot be restored.
@@ -6816,11 +7245,13 @@ class SyncFilesOperations:
             headers=gathered(
                 {},
                 {
+                    "idempotency-key": idempotency_key,
                     "if-match": if_match,
                     "if-none-match": if_none_match,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -6839,7 +7270,7 @@ class SyncFilesOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -7048,7 +7479,7 @@ class SyncUploadsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
         - upload_length: Size of the file in bytes. Fails with `FILE_TOO_LARGE` above `uploadBytes`, or `importUploadBytes` for an import.
         - upload_metadata: Properties of the file, separated by commas. Each is a key, a space and a value in base64. The keys are `filename` (or `name`),
@@ -7153,6 +7584,7 @@ class SyncUploadsOperations:
         *,
         upload_id: FileId,
         tus_resumable: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Discards an upload, and frees its quota. With `file:manage`, also that of another user. The file of a finished upload stays.
 
@@ -7161,6 +7593,9 @@ class SyncUploadsOperations:
         Arguments:
 
         - tus_resumable: Version of the tus protocol. Fails with `PRECONDITION_FAILED` unless it is `1.0.0`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7172,9 +7607,11 @@ class SyncUploadsOperations:
                 {},
                 {
                     "tus-resumable": tus_resumable,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -7424,6 +7861,7 @@ class SyncAgentsOperations:
         agent_type: AgentType,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an agent of the tenant with its MCP servers. Its credentials stay. Its price is removed if the caller has `billing:write`, and
         otherwise applies to the next agent of that type. Its sessions stay readable, and their next turns fail with `AGENT_NOT_FOUND`.
@@ -7436,6 +7874,9 @@ class SyncAgentsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7448,9 +7889,11 @@ class SyncAgentsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -7465,7 +7908,7 @@ class SyncAgentSignInsOperations:
         agent_type: AgentType,
         method_id: Optional[str] = None,
     ) -> AgentSignIn:
-        """Starts a sign-in of an agent's program. Read the sign-in until it has a `url`, and then until it has ended. It fails after
+        """Starts a sign-in of an agent's program. Wait until it has a `url`, and then until it has ended. It fails after
         `agentSignInTimeout`, and if the agent has no sign-in. A running sign-in of the same agent on the same gateway is cancelled.
 
         `POST /api/v1/agent-sign-ins`.
@@ -7512,6 +7955,42 @@ class SyncAgentSignInsOperations:
             },
         )
         answer = self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    def wait(
+        self,
+        *,
+        sign_in_id: Uuid,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> AgentSignIn:
+        """Repeats `GET /api/v1/agent-sign-ins/{signInId}` until the work has ended, and returns it.
+
+        The work has ended if `status` is `complete`, `failed` or `cancelled`.
+        A wait also ends for a person, if `status` is `waiting`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+
+        Arguments:
+
+        - sign_in_id: ID of the sign-in.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agent-sign-ins/{signInId}",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+        )
+        wait = Wait(
+            "status",
+            ["complete", "failed", "cancelled"],
+            ["waiting"],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
         body: AgentSignIn = answer.body
         return body
 
@@ -7651,8 +8130,9 @@ class SyncAgentProgramsOperations:
         *,
         program_id: str,
         version: ProgramVersion,
+        idempotency_key: Optional[str] = None,
     ) -> ProgramInstallation:
-        """Starts to install a version of a program for all tenants. List the programs until its `installation` has ended. Agents that start
+        """Starts to install a version of a program for all tenants. Responds before the installation has ended. Agents that start
         afterwards run this version, until a release of the gateway tests a newer one. Running agents keep theirs. Fails with `CONFLICT`
         while the gateway installs another version, and if `usesOwnCommand` is true.
 
@@ -7661,6 +8141,9 @@ class SyncAgentProgramsOperations:
         Arguments:
 
         - program_id: The `id` of a listed program, for example `claude-code`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - version: Version of the program's package.
         """
         request = Request(
@@ -7669,12 +8152,78 @@ class SyncAgentProgramsOperations:
             path_parameters={
                 "programId": program_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[202],
+            takes_key=True,
             body={
                 "version": version,
             },
         )
         answer = self._requester.request(request)
+        body: ProgramInstallation = answer.body
+        return body
+
+    def read_installation(
+        self,
+        *,
+        program_id: str,
+    ) -> ProgramInstallation:
+        """Returns the last installation of a program. Fails with `NOT_FOUND` if no running gateway has begun one.
+
+        `GET /api/v1/agent-programs/{programId}/installation`. Requires `credential:manage`.
+
+        Arguments:
+
+        - program_id: The `id` of a listed program, for example `claude-code`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agent-programs/{programId}/installation",
+            path_parameters={
+                "programId": program_id,
+            },
+        )
+        answer = self._requester.request(request)
+        body: ProgramInstallation = answer.body
+        return body
+
+    def wait_for_installation(
+        self,
+        *,
+        program_id: str,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> ProgramInstallation:
+        """Repeats `GET /api/v1/agent-programs/{programId}/installation` until the work has ended, and returns it.
+
+        The work has ended if `state` is `complete` or `failed`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+
+        Arguments:
+
+        - program_id: The `id` of a listed program, for example `claude-code`.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/agent-programs/{programId}/installation",
+            path_parameters={
+                "programId": program_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["complete", "failed"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
         body: ProgramInstallation = answer.body
         return body
 
@@ -7836,10 +8385,17 @@ class SyncSessionMcpServersOperations:
         *,
         session_id: SessionId,
         name: McpServerName,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes an MCP server of a session. A running agent is shut down after its turn. Fails with `NOT_FOUND` for a server of the agent.
 
         `DELETE /api/v1/sessions/{sessionId}/mcp-servers/{name}`. Requires `session:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7848,7 +8404,14 @@ class SyncSessionMcpServersOperations:
                 "sessionId": session_id,
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -7967,10 +8530,17 @@ class SyncAgentMcpServersOperations:
         *,
         agent_type: AgentType,
         name: McpServerName,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes an MCP server of an agent. Running agents keep it until they end. Fails with `NOT_FOUND` for a server of the agents file.
 
         `DELETE /api/v1/agents/{agentType}/mcp-servers/{name}`. Requires `config:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -7979,7 +8549,14 @@ class SyncAgentMcpServersOperations:
                 "agentType": agent_type,
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -8128,6 +8705,7 @@ class SyncMcpServersOperations:
         name: McpServerName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes an MCP server of the tenant. From their next turn on, sessions run without it while no server has its name.
 
@@ -8137,6 +8715,9 @@ class SyncMcpServersOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8149,9 +8730,11 @@ class SyncMcpServersOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -8274,10 +8857,17 @@ class SyncMcpConnectionsOperations:
         self,
         *,
         name: McpServerName,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Disconnects an MCP server. Deletes the caller's tokens, also for running turns, and asks the authorization server to revoke them.
 
         `DELETE /api/v1/me/mcp-connections/{name}`. Requires `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8285,7 +8875,14 @@ class SyncMcpConnectionsOperations:
             path_parameters={
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -8326,6 +8923,7 @@ class SyncMeOperations:
         preferences: Mapping[str, Any],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Preferences]:
         """Updates the caller's preferences. Either all changes are applied or none. With `If-Match`, fails with `VERSION_CONFLICT` if
         the preferences have changed since. Exception: a key that `config/*` adds while the request is being processed can go
@@ -8337,6 +8935,9 @@ class SyncMeOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - preferences: New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
         """
         request = Request(
@@ -8347,8 +8948,10 @@ class SyncMeOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "preferences": preferences,
             },
@@ -8481,6 +9084,7 @@ class SyncMeOperations:
         device_id: DeviceId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a device and its configuration. Fails with `NOT_FOUND` if it does not exist.
 
@@ -8490,6 +9094,9 @@ class SyncMeOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8502,9 +9109,11 @@ class SyncMeOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -8595,6 +9204,7 @@ class SyncMembersOperations:
         *,
         user_id: UserId,
         role: RoleName,
+        idempotency_key: Optional[str] = None,
     ) -> Member:
         """Adds a member without an invitation. Fails with `CONFLICT` if the user is a member already.
 
@@ -8602,13 +9212,23 @@ class SyncMembersOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - user_id: ID of the user, or the email address of a former member.
         - role: Predefined or custom role.
         """
         request = Request(
             "POST",
             "/api/v1/members",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[201],
+            takes_key=True,
             body={
                 "userId": user_id,
                 "role": role,
@@ -8643,6 +9263,7 @@ class SyncMembersOperations:
         *,
         user_id: UserId,
         role: RoleName,
+        idempotency_key: Optional[str] = None,
     ) -> Member:
         """Gives a member another role. It applies at once, also to open connections.
 
@@ -8650,6 +9271,9 @@ class SyncMembersOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - role: Predefined or custom role.
         """
         request = Request(
@@ -8658,6 +9282,13 @@ class SyncMembersOperations:
             path_parameters={
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body={
                 "role": role,
             },
@@ -8727,6 +9358,7 @@ class SyncMembersOperations:
         *,
         user_id: UserId,
         successor: Optional[UserId] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a member. Closes their connections, and stops, deletes or transfers everything that acts in their name. Turns and terminals end
         within seconds, also if the gateway is restarted meanwhile. Sessions and files stay.
@@ -8757,6 +9389,9 @@ class SyncMembersOperations:
 
         - successor: Member who becomes the creator of the automations and webhooks, and must be permitted to create automations. By default the caller, or
           else the owner who joined first.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8770,7 +9405,14 @@ class SyncMembersOperations:
                     "successor": successor,
                 },
             ),
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -8778,6 +9420,7 @@ class SyncMembersOperations:
         self,
         *,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Erases the personal data of a former member. The tenant forgets their email address at once. A job deletes their preferences, devices and
         notifications, and their built-in account unless they are an operator or another tenant still knows them. What they wrote stays under their
@@ -8787,6 +9430,12 @@ class SyncMembersOperations:
         address remains in the registry's `-wal` file until that is overwritten. Backups are not changed.
 
         `DELETE /api/v1/members/{userId}/account`. Requires `member:delete`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -8794,7 +9443,14 @@ class SyncMembersOperations:
             path_parameters={
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -8889,7 +9545,7 @@ class SyncNotificationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -8981,7 +9637,7 @@ class SyncInboxOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9015,7 +9671,7 @@ class SyncInboxOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9048,7 +9704,7 @@ class SyncInboxOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -9089,6 +9745,7 @@ class SyncTenantSettingsOperations:
         settings: Mapping[str, Any],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Settings]:
         """Updates the tenant's settings. Either all changes are applied or none. With `If-Match`, fails with `VERSION_CONFLICT` if the
         settings have changed since. Exception: a key that `config/*` adds while the request is being processed can go undetected.
@@ -9112,6 +9769,9 @@ class SyncTenantSettingsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - settings: New values by key, at most `configPatchKeys`. Null deletes a key; omitted keys stay unchanged.
         """
         request = Request(
@@ -9122,8 +9782,10 @@ class SyncTenantSettingsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "settings": settings,
             },
@@ -9139,6 +9801,7 @@ class SyncRetentionOperations:
     def preview(
         self,
         *,
+        idempotency_key: Optional[str] = None,
         policy: Optional[RetentionPolicy] = None,
     ) -> RetentionPreview:
         """Returns the sessions that a retention policy of the tenant would archive or delete now. Changes nothing.
@@ -9147,11 +9810,21 @@ class SyncRetentionOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - policy: Policy to preview. By default the saved one.
         """
         request = Request(
             "POST",
             "/api/v1/retention/preview",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9167,6 +9840,7 @@ class SyncRetentionOperations:
         self,
         *,
         automation_id: AutomationId,
+        idempotency_key: Optional[str] = None,
         policy: Optional[RetentionPolicy] = None,
     ) -> RetentionPreview:
         """Returns the sessions that a retention policy of an automation would archive or delete now. Changes nothing.
@@ -9175,6 +9849,9 @@ class SyncRetentionOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - policy: Policy to preview. By default the saved one.
         """
         request = Request(
@@ -9183,6 +9860,13 @@ class SyncRetentionOperations:
             path_parameters={
                 "automationId": automation_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9267,7 +9951,7 @@ class SyncProjectsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: Description of the project.
         - metadata: Custom data of the client. The gateway only stores it. Empty by default.
         - agent_type: Agent type of new sessions, unless they name another one. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
@@ -9328,6 +10012,7 @@ class SyncProjectsOperations:
         project_id: ProjectId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[ProjectName] = None,
         description: Optional[str] = None,
         metadata: Optional[Mapping[str, Any]] = None,
@@ -9344,6 +10029,9 @@ class SyncProjectsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: New description of the project.
         - metadata: Custom data of the client. Replaces the previous data as a whole.
         - agent_type: New agent type of new sessions; null for none. Fails with `AGENT_NOT_FOUND` if the catalogue does not contain it.
@@ -9362,8 +10050,10 @@ class SyncProjectsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9388,6 +10078,7 @@ class SyncProjectsOperations:
         project_id: ProjectId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a project and its configuration. Its sessions are kept, including their `projectId`. While automations or integrations use it,
         the request fails with `CONFLICT`, which names them.
@@ -9398,6 +10089,9 @@ class SyncProjectsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9410,9 +10104,11 @@ class SyncProjectsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -9510,7 +10206,7 @@ class SyncRoomsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - max_size: Maximum number of people; unlimited by default.
         - visibility: Audience of the room; `public` by default.
         - members: Users who are invited, if the room is private.
@@ -9575,6 +10271,7 @@ class SyncRoomsOperations:
         room_id: RoomId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[RoomName] = None,
         description: Union[Optional[RoomDescription], Unset] = UNSET,
         max_size: Union[Optional[RoomCapacity], Unset] = UNSET,
@@ -9593,6 +10290,9 @@ class SyncRoomsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: New description; null to remove it.
         - max_size: New maximum number of people; null for no limit. People who are in the room stay.
         - visibility: New audience. People who may not see the room any longer receive `room_deleted`.
@@ -9612,8 +10312,10 @@ class SyncRoomsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -9640,6 +10342,7 @@ class SyncRoomsOperations:
         room_id: RoomId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a room with its events. Its clients receive `room_deleted`. Requires `room:manage` for a room of another user; fails with
         `FORBIDDEN` for a predefined one.
@@ -9650,6 +10353,9 @@ class SyncRoomsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9662,9 +10368,11 @@ class SyncRoomsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -9673,12 +10381,19 @@ class SyncRoomsOperations:
         *,
         room_id: RoomId,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[Room]:
         """Invites a member of the tenant to a room. Adds them to `members`, and sends the event `room.invited` with `roomId` and `name` to their
         inbox. Has no effect if they are invited already. Requires the same permissions as changing the room. Fails with `CONFLICT` if `members`
         is full.
 
         `PUT /api/v1/rooms/{roomId}/members/{userId}`. Requires `room:create`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "PUT",
@@ -9687,6 +10402,13 @@ class SyncRoomsOperations:
                 "roomId": room_id,
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
         )
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
@@ -9696,11 +10418,18 @@ class SyncRoomsOperations:
         *,
         room_id: RoomId,
         user_id: UserId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Removes a user from the `members` of a room. In a private room, their connections receive `room_deleted`. Has no effect if they are not
         invited. Everybody can remove themselves; removing others requires the same permissions as changing the room.
 
         `DELETE /api/v1/rooms/{roomId}/members/{userId}`. Requires `room:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -9709,7 +10438,14 @@ class SyncRoomsOperations:
                 "roomId": room_id,
                 "userId": user_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -9926,7 +10662,7 @@ class SyncRoomsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - event: Name of the event. Fails with `EVENT_NOT_ALLOWED` if the room does not define it, and with `FORBIDDEN` if `backendOnly` excludes the caller.
         - data: Content of the event; null by default. Fails with `VALIDATION_FAILED` if it does not match the schema of the event.
         - meta: Additional data, which no schema checks.
@@ -10015,15 +10751,29 @@ class SyncRoomTokensOperations:
         self,
         *,
         visitor_id: VisitorId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes the room tokens of a visitor. Closes their connections and streams. Tokens that are issued afterwards are valid.
 
         `POST /api/v1/room-tokens/revoke`. Requires `room:manage`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
             "/api/v1/room-tokens/revoke",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
             body={
                 "visitorId": visitor_id,
             },
@@ -10148,6 +10898,7 @@ class SyncApiKeysOperations:
         api_key_id: ApiKeyId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[ApiKeyName] = None,
         permissions: Optional[Sequence[Permission]] = None,
         allowed_addresses: Optional[Sequence[AddressRange]] = None,
@@ -10161,6 +10912,9 @@ class SyncApiKeysOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - permissions: Permissions of the key, as for a new key.
         - allowed_addresses: Addresses from which the key can be used. An empty list allows all.
         - expires_at: Time at which the key expires; null if it does not expire.
@@ -10176,8 +10930,10 @@ class SyncApiKeysOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -10199,6 +10955,7 @@ class SyncApiKeysOperations:
         api_key_id: ApiKeyId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an API key, which stops working at once. Deleting a key of another user requires `member:write`.
 
@@ -10208,6 +10965,9 @@ class SyncApiKeysOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10220,9 +10980,11 @@ class SyncApiKeysOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -10337,6 +11099,7 @@ class SyncRolesOperations:
         permissions: Sequence[Permission],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         description: Optional[str] = None,
     ) -> Versioned[RoleDefinition]:
         """Creates or replaces a custom role. Its members have the new permissions at once, also on open connections. Nobody can
@@ -10349,6 +11112,9 @@ class SyncRolesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: Purpose of the role.
         - permissions: Permissions that the role grants. The caller must have all of them.
         """
@@ -10363,9 +11129,11 @@ class SyncRolesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[200, 201],
+            takes_key=True,
             body=gathered(
                 {
                     "permissions": permissions,
@@ -10384,6 +11152,7 @@ class SyncRolesOperations:
         name: RoleName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a custom role. Fails with `CONFLICT` if a member has it, and for a predefined role.
 
@@ -10393,6 +11162,9 @@ class SyncRolesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10405,9 +11177,11 @@ class SyncRolesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -10493,6 +11267,36 @@ class SyncJobsOperations:
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
+    def wait(
+        self,
+        *,
+        job_id: JobId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Job]:
+        """Repeats `GET /api/v1/jobs/{jobId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `done`, `dead` or `cancelled`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/jobs/{jobId}",
+            path_parameters={
+                "jobId": job_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["done", "dead", "cancelled"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     def cancel(
         self,
         *,
@@ -10508,7 +11312,7 @@ class SyncJobsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -10543,7 +11347,7 @@ class SyncJobsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -10577,7 +11381,7 @@ class SyncJobsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - type: Type of the jobs.
         """
         request = Request(
@@ -10678,7 +11482,7 @@ class SyncSkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -10719,6 +11523,7 @@ class SyncSkillsOperations:
         self,
         *,
         skill_id: SkillId,
+        idempotency_key: Optional[str] = None,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
         files: Sequence[FileUpload],
@@ -10730,6 +11535,9 @@ class SyncSkillsOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
         """
@@ -10742,10 +11550,12 @@ class SyncSkillsOperations:
             headers=gathered(
                 {},
                 {
+                    "idempotency-key": idempotency_key,
                     "if-match": if_match,
                     "if-none-match": if_none_match,
                 },
             ),
+            takes_key=True,
             files=files,
         )
         answer = self._requester.request(request)
@@ -10757,6 +11567,7 @@ class SyncSkillsOperations:
         skill_id: SkillId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a skill. It is removed from the workspace of a session when its agent starts the next time.
 
@@ -10766,6 +11577,9 @@ class SyncSkillsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -10778,9 +11592,11 @@ class SyncSkillsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -10819,7 +11635,7 @@ class SyncSkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -10862,7 +11678,7 @@ class SyncSkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -10906,7 +11722,7 @@ class SyncSkillsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -11264,6 +12080,7 @@ class SyncSignInProvidersOperations:
         name: SignInProviderName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a single sign-on provider, and ends all sessions that began there.
 
@@ -11273,6 +12090,9 @@ class SyncSignInProvidersOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11285,9 +12105,11 @@ class SyncSignInProvidersOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -11321,6 +12143,7 @@ class SyncDirectoriesOperations:
         name: SignInProviderName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         required: Optional[bool] = None,
         emergency_owner: Optional[UserId] = None,
         max_age_minutes: Optional[int] = None,
@@ -11349,6 +12172,9 @@ class SyncDirectoriesOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - required: Whether members must use single sign-on. It needs `emergencyOwner`. API keys are not affected. By default false.
         - emergency_owner: ID or email address of the owner who can sign in with a password or passkey although single sign-on is required, and whose role no
           group changes. If they cease to be an owner, the owner who joined first takes their place. Responses have the ID.
@@ -11370,8 +12196,10 @@ class SyncDirectoriesOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -11427,10 +12255,17 @@ class SyncDirectoriesOperations:
         self,
         *,
         name: SignInProviderName,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes the SCIM token. Members, and what the directory has sent, stay. Fails with `NOT_FOUND` if there is none. Only owners can do this.
 
         `DELETE /api/v1/sign-in-providers/{name}/scim-token`. Requires `tenant:admin`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11438,7 +12273,14 @@ class SyncDirectoriesOperations:
             path_parameters={
                 "name": name,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -11568,7 +12410,7 @@ class SyncCredentialsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - all_tenants: Whether to rotate the key for all tenants of the gateway. Only operators can do this.
         """
         request = Request(
@@ -11598,6 +12440,7 @@ class SyncCredentialsOperations:
         name: CredentialName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a credential. Running agents keep its value until their turn ends.
 
@@ -11607,6 +12450,9 @@ class SyncCredentialsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11619,9 +12465,11 @@ class SyncCredentialsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -11743,6 +12591,7 @@ class SyncPersonalCredentialsOperations:
         name: CredentialName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a credential of the caller. A running turn keeps its value until it ends.
 
@@ -11752,6 +12601,9 @@ class SyncPersonalCredentialsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11764,9 +12616,11 @@ class SyncPersonalCredentialsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -11781,7 +12635,7 @@ class SyncPersonalSignInsOperations:
         agent_type: AgentType,
         method_id: Optional[str] = None,
     ) -> AgentSignIn:
-        """Starts a sign-in of the caller at the provider of an agent. Read it until it has a `url`, and then until it has ended. It fails after
+        """Starts a sign-in of the caller at the provider of an agent. Wait until it has a `url`, and then until it has ended. It fails after
         `agentSignInTimeout`, and if the agent has no sign-in that the gateway can store. A running sign-in of the caller on the same gateway
         is cancelled.
 
@@ -11829,6 +12683,42 @@ class SyncPersonalSignInsOperations:
             },
         )
         answer = self._requester.request(request)
+        body: AgentSignIn = answer.body
+        return body
+
+    def wait(
+        self,
+        *,
+        sign_in_id: Uuid,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> AgentSignIn:
+        """Repeats `GET /api/v1/me/agent-sign-ins/{signInId}` until the work has ended, and returns it.
+
+        The work has ended if `status` is `complete`, `failed` or `cancelled`.
+        A wait also ends for a person, if `status` is `waiting`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+
+        Arguments:
+
+        - sign_in_id: ID of the sign-in.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/me/agent-sign-ins/{signInId}",
+            path_parameters={
+                "signInId": sign_in_id,
+            },
+        )
+        wait = Wait(
+            "status",
+            ["complete", "failed", "cancelled"],
+            ["waiting"],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
         body: AgentSignIn = answer.body
         return body
 
@@ -11942,10 +12832,17 @@ class SyncPersonalSignedInAgentsOperations:
         self,
         *,
         agent_type: AgentType,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Signs the caller out of an agent. Deletes the stored sign-in, without revoking it at the provider.
 
         `DELETE /api/v1/me/signed-in-agents/{agentType}`. Requires `session:read`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -11953,7 +12850,14 @@ class SyncPersonalSignedInAgentsOperations:
             path_parameters={
                 "agentType": agent_type,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12015,10 +12919,17 @@ class SyncSignedInAgentsOperations:
         self,
         *,
         agent_type: AgentType,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Signs an agent out. Deletes the sign-in that the list has, without revoking it at the provider.
 
         `DELETE /api/v1/signed-in-agents/{agentType}`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12026,7 +12937,14 @@ class SyncSignedInAgentsOperations:
             path_parameters={
                 "agentType": agent_type,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12034,11 +12952,18 @@ class SyncSignedInAgentsOperations:
         self,
         *,
         agent_type: AgentType,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Makes an unused sign-in the caller's personal one in their tenant. Fails with `FORBIDDEN` if the operators' journal shows that somebody
         else has made it. Fails with `CONFLICT` if the caller has a personal sign-in of the agent, and in development mode.
 
         `POST /api/v1/signed-in-agents/{agentType}/claim`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -12046,7 +12971,14 @@ class SyncSignedInAgentsOperations:
             path_parameters={
                 "agentType": agent_type,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12143,10 +13075,17 @@ class SyncInvitationsOperations:
         self,
         *,
         invitation_id: InvitationId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an invitation, which can no longer be accepted. Fails with `NOT_FOUND` if it does not exist or was accepted.
 
         `DELETE /api/v1/invitations/{invitationId}`. Requires `member:write`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12154,7 +13093,14 @@ class SyncInvitationsOperations:
             path_parameters={
                 "invitationId": invitation_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12388,6 +13334,7 @@ class SyncIntegrationsOperations:
         integration: IntegrationName,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Disconnects a service and deletes its secrets. Fails with `NOT_FOUND` if it is not connected.
 
@@ -12397,6 +13344,9 @@ class SyncIntegrationsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12409,9 +13359,11 @@ class SyncIntegrationsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12525,6 +13477,7 @@ class SyncWebhooksOperations:
         webhook_id: WebhookId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         url: Optional[WebhookUrl] = None,
         types: Optional[EntryTypePrefixes] = None,
         description: Union[Optional[WebhookDescription], Unset] = UNSET,
@@ -12538,6 +13491,9 @@ class SyncWebhooksOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - description: New description; null to remove it.
         - enabled: Whether the endpoint receives new entries. Entries that are written while it is disabled are not sent later.
         """
@@ -12552,8 +13508,10 @@ class SyncWebhooksOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -12575,6 +13533,7 @@ class SyncWebhooksOperations:
         webhook_id: WebhookId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes a webhook with its deliveries.
 
@@ -12584,6 +13543,9 @@ class SyncWebhooksOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -12596,9 +13558,11 @@ class SyncWebhooksOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -12616,7 +13580,7 @@ class SyncWebhooksOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -12734,7 +13698,7 @@ class SyncWebhooksOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -12829,7 +13793,7 @@ class SyncTenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: Display name. The ID by default.
         - note: Empty by default.
         """
@@ -12876,12 +13840,43 @@ class SyncTenantsOperations:
         answer = self._requester.request(request)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
+    def wait(
+        self,
+        *,
+        tenant_id: TenantId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Tenant]:
+        """Repeats `GET /api/v1/tenants/{tenantId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `active`, `suspended`, `archived` or `purged`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/tenants/{tenantId}",
+            path_parameters={
+                "tenantId": tenant_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["active", "suspended", "archived", "purged"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
     def update(
         self,
         *,
         tenant_id: TenantId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         name: Optional[TenantName] = None,
         note: Optional[TenantNote] = None,
     ) -> Versioned[Tenant]:
@@ -12893,6 +13888,9 @@ class SyncTenantsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "PATCH",
@@ -12905,8 +13903,10 @@ class SyncTenantsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -12958,7 +13958,7 @@ class SyncTenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -12991,7 +13991,7 @@ class SyncTenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13025,7 +14025,7 @@ class SyncTenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13071,7 +14071,7 @@ class SyncTenantsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - name: The current name of the tenant, as a confirmation.
         """
         request = Request(
@@ -13135,6 +14135,7 @@ class SyncFlagsOperations:
         flags: Sequence[Flag],
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> Versioned[FlagSet]:
         """Replaces all flags. They apply at once, and connected clients receive `flags_changed`. Fails with `INVALID_MESSAGE` if two flags have
         the same name, or if a flag is both on and off for a tenant.
@@ -13145,6 +14146,9 @@ class SyncFlagsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - flags: Flags with different names. Responses order them by name.
         """
         request = Request(
@@ -13155,8 +14159,10 @@ class SyncFlagsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body={
                 "flags": flags,
             },
@@ -13269,7 +14275,7 @@ class SyncGatewaysOperations:
         - accept_loss: Lets the gateway exit although it has `unstoredSessions`. Also applies to a drain that has begun.
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -13505,7 +14511,7 @@ class SyncStorageOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: A session that the caller can see; with `session:manage`, any of the tenant. By default, all sessions in the caller's `scope`, except
           those that a client has open.
         """
@@ -13829,7 +14835,7 @@ class SyncBillingOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - note: Reason of the grant, for example the number of an invoice.
         """
         request = Request(
@@ -13873,6 +14879,7 @@ class SyncBillingOperations:
         *,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
         tenant: Optional[SpendingLimits] = None,
         each_member: Optional[SpendingLimits] = None,
         members: Optional[Mapping[str, SpendingLimits]] = None,
@@ -13890,6 +14897,9 @@ class SyncBillingOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - tenant: Limits for the tenant as a whole.
         - each_member: Default limits of each member.
         - members: Limits for certain members, by user ID. Each amount replaces only the same amount of `eachMember`. At most `memberLimits`.
@@ -13906,8 +14916,10 @@ class SyncBillingOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
+            takes_key=True,
             body=gathered(
                 {},
                 {
@@ -14010,7 +15022,7 @@ class SyncAutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - agent_type: Agent that does the work. By default that of the project, or the default agent of the gateway.
         - project_id: Project of the sessions.
         - prompt: Prompt of each run. Required unless there are `steps`.
@@ -14079,6 +15091,7 @@ class SyncAutomationsOperations:
         self,
         *,
         triggers: AutomationTriggers,
+        idempotency_key: Optional[str] = None,
         count: Optional[int] = None,
     ) -> PlannedRuns:
         """Returns the times at which triggers would start runs if they were set now. Creates nothing.
@@ -14087,11 +15100,21 @@ class SyncAutomationsOperations:
 
         Arguments:
 
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - count: Number of times.
         """
         request = Request(
             "POST",
             "/api/v1/automations/preview",
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
+            takes_key=True,
             body=gathered(
                 {
                     "triggers": triggers,
@@ -14227,6 +15250,7 @@ class SyncAutomationsOperations:
         automation_id: AutomationId,
         if_match: Optional[str] = None,
         if_none_match: Optional[str] = None,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Deletes an automation with its runs, and stops those that have not ended. For automations of others, requires `automation:manage`.
 
@@ -14236,6 +15260,9 @@ class SyncAutomationsOperations:
 
         - if_match: The `ETag` that the change is based on. Fails with `VERSION_CONFLICT` if the resource has changed since.
         - if_none_match: `ETag`s that the resource must not have, or `*` if it must not exist yet. Otherwise fails with `PRECONDITION_FAILED`.
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -14248,9 +15275,11 @@ class SyncAutomationsOperations:
                 {
                     "if-match": if_match,
                     "if-none-match": if_none_match,
+                    "idempotency-key": idempotency_key,
                 },
             ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
@@ -14268,7 +15297,7 @@ class SyncAutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -14304,7 +15333,7 @@ class SyncAutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -14338,7 +15367,7 @@ class SyncAutomationsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -14491,6 +15520,38 @@ class SyncAutomationRunsOperations:
         body: RecordedRun = answer.body
         return body
 
+    def wait(
+        self,
+        *,
+        run_id: AutomationRunId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> RecordedRun:
+        """Repeats `GET /api/v1/automation-runs/{runId}` until the work has ended, and returns it.
+
+        The work has ended if `status` is `succeeded`, `failed`, `cancelled`, `skipped` or `missed`.
+        A wait also ends for a person, if `status` is `waiting` or `needsPerson` is true.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/automation-runs/{runId}",
+            path_parameters={
+                "runId": run_id,
+            },
+        )
+        wait = Wait(
+            "status",
+            ["succeeded", "failed", "cancelled", "skipped", "missed"],
+            ["waiting"],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
+        body: RecordedRun = answer.body
+        return body
+
     def cancel(
         self,
         *,
@@ -14506,7 +15567,7 @@ class SyncAutomationRunsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -14542,7 +15603,7 @@ class SyncAutomationRunsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "POST",
@@ -14586,7 +15647,7 @@ class SyncAutomationRunStepsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - approved: Whether the run continues.
         - comment: Comment for the steps that follow.
         """
@@ -14700,7 +15761,7 @@ class SyncExportsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - session_id: The session to export. Required if `what` is `session`, and not allowed otherwise.
         """
         request = Request(
@@ -14743,6 +15804,36 @@ class SyncExportsOperations:
             },
         )
         answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def wait(
+        self,
+        *,
+        export_id: JobId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Export]:
+        """Repeats `GET /api/v1/exports/{exportId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `done`, `failed` or `cancelled`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/exports/{exportId}",
+            path_parameters={
+                "exportId": export_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["done", "failed", "cancelled"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
     def problems(
@@ -14903,7 +15994,7 @@ class SyncImportsOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - file_id: An uploaded file: an archive of a gateway, the export of ChatGPT or Claude as ZIP or JSON, or a log of Claude Code or Codex, or a ZIP
           or tar archive of such logs. If the caller has uploaded it and no prompt has used it, only they can read it from now on, also after a
           dry run.
@@ -14957,6 +16048,36 @@ class SyncImportsOperations:
             },
         )
         answer = self._requester.request(request)
+        return Versioned(answer.body, answer.etag, answer.is_replayed)
+
+    def wait(
+        self,
+        *,
+        import_id: JobId,
+        until_final: bool = False,
+        timeout: float | None = None,
+    ) -> Versioned[Import]:
+        """Repeats `GET /api/v1/imports/{importId}` until the work has ended, and returns it.
+
+        The work has ended if `state` is `done`, `failed` or `cancelled`.
+
+        With `until_final`, only a final state ends the wait. Raises RequestTimeoutError after `timeout` seconds.
+        """
+        request = Request(
+            "GET",
+            "/api/v1/imports/{importId}",
+            path_parameters={
+                "importId": import_id,
+            },
+        )
+        wait = Wait(
+            "state",
+            ["done", "failed", "cancelled"],
+            [],
+            until_final,
+            timeout,
+        )
+        answer = self._requester.wait(request, wait)
         return Versioned(answer.body, answer.etag, answer.is_replayed)
 
     def problems(
@@ -15215,7 +16336,7 @@ class SyncGithubOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - body: Text in Markdown.
         """
         request = Request(
@@ -15351,7 +16472,7 @@ class SyncGithubOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - body: Text in Markdown.
         """
         request = Request(
@@ -15463,7 +16584,7 @@ class SyncGithubOperations:
 
         - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
           with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
-          different request, or if the first request is still being processed.
+          different request, or, with `Retry-After`, if the first request is still being processed.
         - body: Text in Markdown.
         - head: Branch with the changes.
         - base: Branch that the changes are for.
@@ -15586,6 +16707,7 @@ class SyncPairedDevicesOperations:
         self,
         *,
         paired_device_id: PairedDeviceId,
+        idempotency_key: Optional[str] = None,
     ) -> None:
         """Revokes a paired device. Closes its connections, ends its push messages, and stops what it has started:
         - the turns that it has sent, steered or edited, also queued ones
@@ -15595,6 +16717,12 @@ class SyncPairedDevicesOperations:
         The automations that it has created, changed or resumed are paused, and their runs are cancelled.
 
         `DELETE /api/v1/paired-devices/{pairedDeviceId}`.
+
+        Arguments:
+
+        - idempotency_key: Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response
+          with the header `Idempotency-Replayed: true` and has no further effect. Fails with `CONFLICT` if the key was used for a
+          different request, or, with `Retry-After`, if the first request is still being processed.
         """
         request = Request(
             "DELETE",
@@ -15602,7 +16730,14 @@ class SyncPairedDevicesOperations:
             path_parameters={
                 "pairedDeviceId": paired_device_id,
             },
+            headers=gathered(
+                {},
+                {
+                    "idempotency-key": idempotency_key,
+                },
+            ),
             statuses=[204],
+            takes_key=True,
         )
         self._requester.request(request)
 
