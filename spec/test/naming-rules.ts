@@ -59,14 +59,14 @@ export function namingProblems({ $defs, operations, customOperations = [] }: Pro
   const checkField = (owner: string, name: string, schema: JsonSchema): void => {
     const report = reporter(`${owner}.${name}`, [name, schema]);
     const variants = variantsOf(schema);
-    const isTime = variants.some(({ $ref = "" }) => /\/(Instant|UnixMillis)$/.test($ref));
+    const isTime = variants.some(({ $ref = "" }) => /\/(Instant|Rfc3339Time|UnixMillis)$/.test($ref));
     const isNumber = variants.some(({ type }) => type === "integer" || type === "number");
     const words = snakeCase(name);
     // The fields of `JournalData` are the types of entries.
     if (owner !== "JournalData" && !/^[a-z][a-zA-Z\d]*$/.test(name)) report("camelCase", "Write the name in camelCase.");
     if (/(^|_)status$/.test(words) && variants.flatMap(valuesOf).length > 0) report("state", 'Write "state", not "status".');
     if (isTime && !TIME_NAME.test(name)) report("At", 'End the name of a time in "At".');
-    if (/At$/.test(name) && variants.every(({ $ref }) => $ref === undefined)) report("Instant", "Give a time the type Instant.");
+    if (/At$/.test(name) && variants.every(({ $ref }) => $ref === undefined)) report("Instant", "Give a time the type Instant, or Rfc3339Time in a request.");
     if (isNumber && DURATION_WITHOUT_MS.test(words)) report("Ms", 'Give a duration in milliseconds, and end its name in "Ms".');
     if (isNumber && (/_[kmg]i?b$/.test(words) || (/(Size|Length)$/.test(name) && /\bbytes\b/.test(schema.description ?? ""))))
       report("Bytes", 'Give a size in bytes, and end its name in "Bytes".');

@@ -27,9 +27,9 @@ export function isSlow({ responses }: OperationModel): boolean {
   return responses.some(({ content }) => PROGRESS_TYPE in content);
 }
 
-/** Whether a value is a point in time, for which an SDK also accepts the type of its language. */
+/** Whether a value is a time that callers send, for which an SDK also accepts the type of its language. */
 export function isTime({ $ref, anyOf = [] }: JsonSchema): boolean {
-  return $ref === "#/$defs/Instant" || anyOf.some(isTime);
+  return $ref === "#/$defs/Rfc3339Time" || anyOf.some(isTime);
 }
 
 /** Returns the responses with which an operation ends. */
