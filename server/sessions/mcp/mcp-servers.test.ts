@@ -114,7 +114,7 @@ test("a server that is invalid, or that the caller or the agent may not use, is 
     items: [{ name: "shared", source: "catalogue", command: "tickets" }],
   });
   const misspelt = await call("PUT", `${OF_AGENT}/docs`, { url: REMOTE.url, header: REMOTE.headers });
-  expect(await misspelt.json()).toMatchObject({ code: "INVALID_MESSAGE", detail: expect.stringContaining('"header" is unknown') });
+  expect(await misspelt.json()).toMatchObject({ code: "INVALID_MESSAGE", detail: expect.stringContaining('"header" is not a known') });
 
   const { key } = (await (await call("POST", "api-keys", { name: "Creates", permissions: ["session:create"] })).json()) as { key: string };
   expect((await call("POST", "sessions", { agentType: "scripted" }, key)).status).toBe(201);

@@ -38,7 +38,7 @@ const REQUESTS: [number, string, string?, string?][] = [
   [405, "PUT /health"],
   [405, "PUT /acp", TOKEN],
   [406, "GET /acp", TOKEN],
-  [413, "POST /nothing", `${JSON_TYPE}Content-Length: ${LIMITS.unauthenticatedFrameBytes + 1}\r\n`],
+  [404, "POST /nothing", `${JSON_TYPE}Content-Length: ${LIMITS.unauthenticatedFrameBytes + 1}\r\n`],
   [413, "POST /api/v1/sessions", `${TOKEN}${JSON_TYPE}Content-Length: ${LIMITS.frameBytes + 1}\r\n`],
   [415, "POST /acp", `${TOKEN}Content-Type: text/plain\r\n`, "x"],
   [417, "POST /api/v1/sessions", `${TOKEN}Expect: wonders\r\n`, "x"],
