@@ -390,9 +390,9 @@ export interface AuditListParams {
   /** Originator of the entries, for example `user:{userId}`. */
   readonly actor?: string;
   /** Earliest time. */
-  readonly from?: Rfc3339Time;
+  readonly from?: Rfc3339Time | Date;
   /** Time before which the entries were written. */
-  readonly to?: Rfc3339Time;
+  readonly to?: Rfc3339Time | Date;
   /** Words, regardless of case. Each has to occur in the type, in the path or name of the resource, or in the ID or name of the originator. */
   readonly search?: string;
   /** Order of the page. Ignored for streams. */
@@ -411,9 +411,9 @@ export interface AuditExportParams {
   /** Originator of the entries, for example `user:{userId}`. */
   readonly actor?: string;
   /** Earliest time. */
-  readonly from?: Rfc3339Time;
+  readonly from?: Rfc3339Time | Date;
   /** Time before which the entries were written. */
-  readonly to?: Rfc3339Time;
+  readonly to?: Rfc3339Time | Date;
   /** Words, regardless of case. Each has to occur in the type, in the path or name of the resource, or in the ID or name of the originator. */
   readonly search?: string;
   /** File format: `jsonl` for JSON Lines, `csv` for spreadsheets. */
@@ -432,9 +432,9 @@ export interface JournalListParams {
   /** Originator of the entries, for example `user:{userId}`. */
   readonly actor?: string;
   /** Earliest time. */
-  readonly from?: Rfc3339Time;
+  readonly from?: Rfc3339Time | Date;
   /** Time before which the entries were written. */
-  readonly to?: Rfc3339Time;
+  readonly to?: Rfc3339Time | Date;
   /** Order of the page. Ignored for streams. */
   readonly order?: EntryOrder;
   /** Continue a stream after this entry. */
@@ -2409,7 +2409,10 @@ export interface ApiKeysListParams {
 }
 
 export interface ApiKeysCreateParams {
-  readonly body: NewApiKey;
+  readonly body: Omit<NewApiKey, "expiresAt"> & {
+    /** Time at which the key expires. By default it does not expire. */
+    expiresAt?: Rfc3339Time | Date;
+  };
 }
 
 export interface ApiKeysReadParams {
@@ -2428,7 +2431,10 @@ export interface ApiKeysUpdateParams {
    * different request, or, with `Retry-After`, if the first request is still being processed.
    */
   readonly idempotencyKey?: string;
-  readonly body: ApiKeyPatch;
+  readonly body: Omit<ApiKeyPatch, "expiresAt"> & {
+    /** Time at which the key expires; null if it does not expire. */
+    expiresAt?: Rfc3339Time | null | Date;
+  };
 }
 
 export interface ApiKeysDeleteParams {
@@ -2643,9 +2649,9 @@ export interface SearchFindParams {
   /** User who wrote the message, created the resource, or caused the entry. */
   readonly userId?: UserId;
   /** Earliest time of a result. */
-  readonly from?: Rfc3339Time;
+  readonly from?: Rfc3339Time | Date;
   /** Time before which the results lie. */
-  readonly to?: Rfc3339Time;
+  readonly to?: Rfc3339Time | Date;
   /** Maximum number of items to return. A page can contain fewer, even if more pages follow. */
   readonly limit?: number;
   /** The `nextCursor` of the previous page. Omit it to get the first page. */
@@ -2675,9 +2681,9 @@ export interface SearchSuggestParams {
   /** User who wrote the message, created the resource, or caused the entry. */
   readonly userId?: UserId;
   /** Earliest time of a result. */
-  readonly from?: Rfc3339Time;
+  readonly from?: Rfc3339Time | Date;
   /** Time before which the results lie. */
-  readonly to?: Rfc3339Time;
+  readonly to?: Rfc3339Time | Date;
   /** Maximum number of suggestions. */
   readonly limit?: number;
 }
@@ -3216,9 +3222,9 @@ export interface BillingLedgerParams {
   /** User who ran the turns, or granted the credits. */
   readonly userId?: UserId;
   /** Time of the first entry. */
-  readonly from?: Rfc3339Time;
+  readonly from?: Rfc3339Time | Date;
   /** Time after the last entry. */
-  readonly to?: Rfc3339Time;
+  readonly to?: Rfc3339Time | Date;
 }
 
 export interface BillingExportParams {
@@ -3229,9 +3235,9 @@ export interface BillingExportParams {
   /** User who ran the turns, or granted the credits. */
   readonly userId?: UserId;
   /** Time of the first entry. */
-  readonly from?: Rfc3339Time;
+  readonly from?: Rfc3339Time | Date;
   /** Time after the last entry. */
-  readonly to?: Rfc3339Time;
+  readonly to?: Rfc3339Time | Date;
 }
 
 export interface BillingUsageParams {

@@ -7,6 +7,7 @@ from collections.abc import (
     Mapping,
     Sequence,
 )
+from datetime import datetime
 from typing import (
     Any,
     Literal,
@@ -442,8 +443,8 @@ class AuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         search: Optional[str] = None,
         order: Optional[EntryOrder] = None,
         diff: Optional[bool] = None,
@@ -498,8 +499,8 @@ class AuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         search: Optional[str] = None,
         order: Optional[EntryOrder] = None,
         diff: Optional[bool] = None,
@@ -531,8 +532,8 @@ class AuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         search: Optional[str] = None,
         order: Optional[EntryOrder] = None,
         diff: Optional[bool] = None,
@@ -570,8 +571,8 @@ class AuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         search: Optional[str] = None,
         format: Optional[Literal["jsonl", "csv"]] = None,
     ) -> AsyncIterator[bytes]:
@@ -621,8 +622,8 @@ class JournalOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         order: Optional[EntryOrder] = None,
     ) -> JournalPage:
         """Returns the entries of the tenant's journal, or streams them. Callers without `audit:read` receive only entries about sessions. A page
@@ -683,8 +684,8 @@ class JournalOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         order: Optional[EntryOrder] = None,
     ) -> AsyncIterator[JournalEntry]:
         """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
@@ -712,8 +713,8 @@ class JournalOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         order: Optional[EntryOrder] = None,
         last_event_id: Optional[JournalPosition] = None,
     ) -> AsyncIterator[ServerSentEvent[JournalStreamEvent]]:
@@ -10840,7 +10841,7 @@ class ApiKeysOperations:
         name: ApiKeyName,
         permissions: Sequence[Permission],
         allowed_addresses: Optional[Sequence[AddressRange]] = None,
-        expires_at: Optional[Rfc3339Time] = None,
+        expires_at: Optional[Rfc3339Time | datetime] = None,
     ) -> Versioned[ApiKeyWithSecret]:
         """Creates an API key. The response is not stored, so a repeated request creates another key. Fails with `CONFLICT` if the caller
         has `apiKeys` keys already.
@@ -10903,7 +10904,7 @@ class ApiKeysOperations:
         name: Optional[ApiKeyName] = None,
         permissions: Optional[Sequence[Permission]] = None,
         allowed_addresses: Optional[Sequence[AddressRange]] = None,
-        expires_at: Union[Optional[Rfc3339Time], Unset] = UNSET,
+        expires_at: Union[Optional[Rfc3339Time] | datetime, Unset] = UNSET,
     ) -> Versioned[ApiKey]:
         """Updates an API key of the caller. Omitted fields stay unchanged.
 
@@ -11765,8 +11766,8 @@ class SearchOperations:
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
         meaning: Optional[bool] = None,
@@ -11832,8 +11833,8 @@ class SearchOperations:
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         limit: Optional[int] = None,
         meaning: Optional[bool] = None,
         relax: Optional[bool] = None,
@@ -11873,8 +11874,8 @@ class SearchOperations:
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         limit: Optional[int] = None,
     ) -> SearchSuggestions:
         """Completes the last word of a query, from two characters on, by the words of the newest results.
@@ -14591,8 +14592,8 @@ class BillingOperations:
         kind: Optional[LedgerEntryKind] = None,
         session_id: Optional[SessionId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
     ) -> LedgerPage:
         """Lists the entries of the ledger, newest first.
 
@@ -14635,8 +14636,8 @@ class BillingOperations:
         kind: Optional[LedgerEntryKind] = None,
         session_id: Optional[SessionId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
     ) -> AsyncIterator[LedgerEntry]:
         """Iterates over all items of `ledger` and loads pages on demand. `limit` is the page size."""
         request = Request(
@@ -14662,8 +14663,8 @@ class BillingOperations:
         kind: Optional[LedgerEntryKind] = None,
         session_id: Optional[SessionId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
     ) -> AsyncIterator[bytes]:
         """Downloads the ledger as CSV with a header line, oldest entry first. An apostrophe precedes what a spreadsheet would take for a formula.
 

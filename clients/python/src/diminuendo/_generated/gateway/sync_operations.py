@@ -7,6 +7,7 @@ from collections.abc import (
     Mapping,
     Sequence,
 )
+from datetime import datetime
 from typing import (
     Any,
     Literal,
@@ -441,8 +442,8 @@ class SyncAuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         search: Optional[str] = None,
         order: Optional[EntryOrder] = None,
         diff: Optional[bool] = None,
@@ -497,8 +498,8 @@ class SyncAuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         search: Optional[str] = None,
         order: Optional[EntryOrder] = None,
         diff: Optional[bool] = None,
@@ -530,8 +531,8 @@ class SyncAuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         search: Optional[str] = None,
         order: Optional[EntryOrder] = None,
         diff: Optional[bool] = None,
@@ -569,8 +570,8 @@ class SyncAuditOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         search: Optional[str] = None,
         format: Optional[Literal["jsonl", "csv"]] = None,
     ) -> Generator[bytes, None, None]:
@@ -620,8 +621,8 @@ class SyncJournalOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         order: Optional[EntryOrder] = None,
     ) -> JournalPage:
         """Returns the entries of the tenant's journal, or streams them. Callers without `audit:read` receive only entries about sessions. A page
@@ -682,8 +683,8 @@ class SyncJournalOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         order: Optional[EntryOrder] = None,
     ) -> Generator[JournalEntry, None, None]:
         """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
@@ -711,8 +712,8 @@ class SyncJournalOperations:
         type: Optional[str] = None,
         subject: Optional[str] = None,
         actor: Optional[str] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         order: Optional[EntryOrder] = None,
         last_event_id: Optional[JournalPosition] = None,
     ) -> Generator[ServerSentEvent[JournalStreamEvent], None, None]:
@@ -10839,7 +10840,7 @@ class SyncApiKeysOperations:
         name: ApiKeyName,
         permissions: Sequence[Permission],
         allowed_addresses: Optional[Sequence[AddressRange]] = None,
-        expires_at: Optional[Rfc3339Time] = None,
+        expires_at: Optional[Rfc3339Time | datetime] = None,
     ) -> Versioned[ApiKeyWithSecret]:
         """Creates an API key. The response is not stored, so a repeated request creates another key. Fails with `CONFLICT` if the caller
         has `apiKeys` keys already.
@@ -10902,7 +10903,7 @@ class SyncApiKeysOperations:
         name: Optional[ApiKeyName] = None,
         permissions: Optional[Sequence[Permission]] = None,
         allowed_addresses: Optional[Sequence[AddressRange]] = None,
-        expires_at: Union[Optional[Rfc3339Time], Unset] = UNSET,
+        expires_at: Union[Optional[Rfc3339Time] | datetime, Unset] = UNSET,
     ) -> Versioned[ApiKey]:
         """Updates an API key of the caller. Omitted fields stay unchanged.
 
@@ -11764,8 +11765,8 @@ class SyncSearchOperations:
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         limit: Optional[int] = None,
         cursor: Optional[Cursor] = None,
         meaning: Optional[bool] = None,
@@ -11831,8 +11832,8 @@ class SyncSearchOperations:
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         limit: Optional[int] = None,
         meaning: Optional[bool] = None,
         relax: Optional[bool] = None,
@@ -11872,8 +11873,8 @@ class SyncSearchOperations:
         agent_type: Optional[AgentType] = None,
         project_id: Optional[ProjectId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
         limit: Optional[int] = None,
     ) -> SearchSuggestions:
         """Completes the last word of a query, from two characters on, by the words of the newest results.
@@ -14590,8 +14591,8 @@ class SyncBillingOperations:
         kind: Optional[LedgerEntryKind] = None,
         session_id: Optional[SessionId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
     ) -> LedgerPage:
         """Lists the entries of the ledger, newest first.
 
@@ -14634,8 +14635,8 @@ class SyncBillingOperations:
         kind: Optional[LedgerEntryKind] = None,
         session_id: Optional[SessionId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
     ) -> Generator[LedgerEntry, None, None]:
         """Iterates over all items of `ledger` and loads pages on demand. `limit` is the page size."""
         request = Request(
@@ -14661,8 +14662,8 @@ class SyncBillingOperations:
         kind: Optional[LedgerEntryKind] = None,
         session_id: Optional[SessionId] = None,
         user_id: Optional[UserId] = None,
-        from_: Optional[Rfc3339Time] = None,
-        to: Optional[Rfc3339Time] = None,
+        from_: Optional[Rfc3339Time | datetime] = None,
+        to: Optional[Rfc3339Time | datetime] = None,
     ) -> Generator[bytes, None, None]:
         """Downloads the ledger as CSV with a header line, oldest entry first. An apostrophe precedes what a spreadsheet would take for a formula.
 
