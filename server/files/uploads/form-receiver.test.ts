@@ -36,9 +36,12 @@ test("a field in which no file was chosen has none, but an empty file and one wi
   await expect(names(part(""))).rejects.toMatchObject({ code: "INVALID_MESSAGE" });
 });
 
-test("a part without Content-Disposition is rejected, and is not skipped", async () => {
+test.each([
+  ["without Content-Disposition", "Content-Type: text/plain"],
+  ["that is a field", 'Content-Disposition: form-data; name="draft"'],
+])("a part %s is rejected, and is not skipped", async (_kind, header) => {
   const incoming = join(await temporaryFolder(), "incoming");
-  const form = `${part("a", "x")}\r\n--b\r\nContent-Type: text/plain\r\n\r\ny\r\n--b--`;
+  const form = `${part("a", "x")}\r\n--b\r\n${header}\r\n\r\ntrue\r\n--b--`;
   await expect(receiveForm({ incoming }, sending(form), TYPE)).rejects.toMatchObject({ code: "INVALID_MESSAGE" });
   expect(await readdir(incoming)).toEqual([]);
 });

@@ -62,7 +62,7 @@ export async function receiveForm(
       const disposition = part.headers.get("content-disposition");
       if (disposition === undefined) throw invalidForm("must have Content-Disposition in each part");
       const givenName = fileNameOf(disposition);
-      if (givenName === null) continue;
+      if (givenName === null) throw invalidForm("must have only files, each with a filename. Send options as query parameters");
       if (files.length >= limits.files) throw invalidForm(`must have at most ${limits.files} files`);
       const name = cleanFileName(givenName);
       const file = await receiveFile(part, join(folder, randomUUID()), name, { ...limits, totalBytes: room });
