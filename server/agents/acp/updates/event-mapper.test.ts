@@ -274,6 +274,13 @@ test("the progress of an MCP tool is its output until it has a result", () => {
   expect(events.slice(2)).toMatchObject([{ output: "one" }, { output: "one\ntwo" }, { type: "tool_result", output: { n: 2 } }]);
 });
 
+test("a list that only repeats the command is omitted from an input", () => {
+  const inputOf = (rawInput: object) => mapping().mapper.toolCall({ toolCallId: "t", kind: "execute", rawInput })?.input;
+  expect(inputOf({ command: "git status", commands: ["git status"] })).toEqual({ command: "git status" });
+  const more = { command: "git status", commands: ["git status", "git push"] };
+  expect(inputOf(more)).toEqual(more);
+});
+
 test("the tool call of a permission request is reported, and described with all that is known of it", () => {
   const { mapper, output } = mapping();
   const asked = { toolCallId: "t", toolName: "other", title: "Delete", input: { path: "x" } };

@@ -253,7 +253,7 @@ export class ToolCalls {
   /** Applies the given fields and keeps the others. Lists are replaced as a whole. */
   #merge(known: Reported, fields: Fields): void {
     const { rawInput, rawOutput, content, locations, status } = fields;
-    if (rawInput !== undefined && rawInput !== null) known.input = rawInput;
+    if (rawInput !== undefined && rawInput !== null) known.input = withoutRepeatedCommand(rawInput);
     const progress = textField(fieldsAt(fields, "_meta", "mcp_output_delta"), "data");
     if (progress !== undefined) known.output = withProgress(known.output, progress);
     if (rawOutput !== undefined && rawOutput !== null) known.output = rawOutput;
@@ -333,6 +333,13 @@ function startsBackgroundWork(fields: Fields): boolean {
   const { run_in_background: ofClaude, is_background: ofGemini } = fieldsAt(fields, "rawInput");
   const { backgroundTaskId, isAsync } = fieldsAt(fields, "_meta", "claudeCode", "toolResponse");
   return ofClaude === true || ofGemini === true || isAsync === true || typeof backgroundTaskId === "string";
+}
+
+/** Omits the list in which Copilot CLI repeats its command. With an unknown field, a command matches no rule and is not routine. */
+function withoutRepeatedCommand(input: unknown): unknown {
+  if (!isRecord(input)) return input;
+  const { commands, ...others } = input;
+  return isDeepStrictEqual(commands, [input["command"]]) ? others : input;
 }
 
 function terminalsIn({ content = [] }: Reported): string[] {
