@@ -26,6 +26,14 @@ test.each([
   await expect(rejected).rejects.toThrow("The agent's provider rejects its key. Check the credential MY_KEY");
 });
 
+test("the sign-in of an agent's own terminal is not suggested as authMethod", () => {
+  const { authentication } = authenticationOf("copilot");
+  authentication.offered = ["copilot-login"];
+  expect(authentication.keyError().message).toBe(
+    "The agent's provider rejects its key. Check the credential MY_KEY, or sign in with the agent's own program.",
+  );
+});
+
 test("other errors stay unchanged", async () => {
   const error = RequestError.internalError(undefined, "Overloaded");
   await expect(authenticationOf("other").authentication.run(() => Promise.reject(error))).rejects.toBe(error);

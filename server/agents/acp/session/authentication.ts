@@ -127,10 +127,12 @@ export class Authentication {
    */
   keyError(reason?: string): KeyError {
     const { entry, setup, isPersonal, needsKey } = this.#options;
-    const offered = this.#methodId === undefined && !this.#hasOpened ? this.#offered : [];
+    const canSignIn = setup.known?.signIn?.methods.length !== 0;
+    // An agent that signs in only in its own terminal finds its key without `authMethod`.
+    const offered = canSignIn && this.#methodId === undefined && !this.#hasOpened ? this.#offered : [];
     const remedy = keyRemedy(entry, {
       isSignedOut: this.#isSignedOut,
-      canSignIn: setup.known?.signIn?.methods.length !== 0,
+      canSignIn,
       isPersonal,
       needsKey,
       offered,
