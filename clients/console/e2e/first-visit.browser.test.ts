@@ -1,8 +1,12 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import type { Browser, Page, WebSocketRoute } from "playwright-core";
 import { expect, test } from "vitest";
 import { DiminuendoClient } from "#sdk";
+import { testAgentEntry } from "../../../server/agents/acp/testing/start-test-agent.ts";
+import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
 import { useBrowser } from "../../testing/browser.ts";
-import { shareGateway } from "../../testing/gateway-process.ts";
+import { GatewayProcess, shareGateway } from "../../testing/gateway-process.ts";
 import { DESK, openConsole, PHONE, waitUntilRead } from "./console-page.ts";
 
 const OTHER_EPOCH = "11111111-1111-4111-8111-111111111111";
@@ -46,6 +50,16 @@ test("a first visit leads to a finished turn by keyboard alone, with its permiss
   await page.getByRole("link", { name: "Plan", exact: true }).click();
   await page.getByRole("complementary", { name: "Workspace" }).getByText("4 of 4").waitFor();
   expect(complaints).toEqual([]);
+});
+
+test("a plan without steps is shown as no plan", async () => {
+  const AGENTS_FILE = join(await temporaryFolder(), "agents.json");
+  await writeFile(AGENTS_FILE, JSON.stringify({ planner: testAgentEntry([], { default: true }) }));
+  const { page } = await openConsole(await useBrowser(), (await GatewayProcess.start({ AGENTS_FILE })).url);
+  await startTask(page, 'updates [{"sessionUpdate":"plan","entries":[]}]');
+  await page.goto(`${page.url()}/plan`);
+  await page.locator(".turn-end").waitFor();
+  expect(await page.locator(".pane-scroller.panel").textContent()).toContain("The agent has made no plan.");
 });
 
 test("a permission is answered from the list of a phone, and the page of a colleague follows", async () => {

@@ -43,7 +43,9 @@ test("a newcomer connects a provider, runs a task, sees its preview, comments on
   await link("Compatible server").waitFor();
   await expectGoodPage(page);
   await link("All providers and programs").click();
-  await link("Claude Code").waitFor();
+  await link("Copilot CLI").click();
+  await page.getByText("It is stored encrypted as COPILOT_GITHUB_TOKEN").waitFor();
+  await page.goBack();
   await link("Compatible server").click();
   expect(await page.getByRole("link", { name: "Back", exact: true }).getAttribute("href")).toBe("/setup");
   await page.getByLabel("URL").fill(`${endpoint.url}/wrong`);

@@ -61,10 +61,11 @@ function countCompleted(entries: readonly PlanEntry[]): number {
 export function PlanTab({ view }: { view: SessionView }): JSX.Element {
   const { inputTokens, outputTokens, cost } = view.usage;
   const { context } = view;
+  const entries = view.plan?.entries ?? [];
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to take the focus
     <div class="pane-scroller panel" tabIndex={0}>
-      {view.plan === null ? <p class="soft">The agent has made no plan.</p> : <Plan entries={view.plan.entries} />}
+      {entries.length === 0 ? <p class="soft">The agent has made no plan.</p> : <Plan entries={entries} />}
       {context !== undefined && (
         <section>
           <header>

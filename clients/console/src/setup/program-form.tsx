@@ -33,7 +33,7 @@ export function ProgramForm({ target, program }: { target: Target; program: Agen
         hint={
           isStored
             ? `${name} is stored already. Leave the field empty to use it. A new key replaces it for all agents.`
-            : "It is stored encrypted, and not shown again. The program does not use a sign-in of the gateway's machine."
+            : `It is stored encrypted as ${name}, and not shown again. The program does not use a sign-in of the gateway's machine.`
         }
         isRequired={!isStored}
         value={key}
