@@ -1,5 +1,11 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { ConfigClient, DiminuendoClient, type Permission, RestClient } from "#sdk";
+import { signInAgentEntry } from "../../../server/agents/acp/testing/start-test-agent.ts";
+import { Layout } from "../../../server/core/storage/data-folder/layout.ts";
+import { ON_DISK } from "../../../server/core/util/small-files.ts";
+import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { GatewayProcess } from "../../testing/gateway-process.ts";
 import { openConsole, waitUntilRead } from "./console-page.ts";
@@ -29,6 +35,23 @@ test("people sign in at the issuer and return to the page that they had opened; 
   expect(issuer.signIns).toBe(1);
   const stored = await page.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }, document.cookie, history.state]));
   expect(stored).not.toMatch(/eyJ/);
+  expect(complaints).toEqual([]);
+});
+
+test("an operator makes a sign-in that was stored for all tenants their personal one", async () => {
+  const issuer = await SignInIssuer.start();
+  const AGENTS_FILE = join(await temporaryFolder(), "agents.json");
+  await writeFile(AGENTS_FILE, JSON.stringify({ coder: { ...signInAgentEntry(), title: "Coder" } }));
+  const gateway = await GatewayProcess.start({ ...production(issuer), AUTH_CLIENT_ID: "console", OPERATORS: "ada", AGENTS_FILE });
+  await ON_DISK.write(join(new Layout(gateway.dataDir).signIns, "coder@1/.sign-in-agent/account.json"), "{}");
+  const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/settings/agents`);
+  await page.getByRole("dialog", { name: "Sign in" }).getByRole("button", { name: "Sign in" }).click();
+  const warning = page.getByText("No session uses this sign-in");
+  await warning.waitFor();
+  await page.getByRole("button", { name: "Make it mine: Coder" }).click();
+  await warning.waitFor({ state: "detached" });
+  await page.getByRole("link", { name: "My keys" }).click();
+  await page.getByRole("button", { name: "Sign out of Coder" }).waitFor();
   expect(complaints).toEqual([]);
 });
 
