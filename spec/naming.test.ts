@@ -39,7 +39,7 @@ test.each<[string, JsonSchema, string]>([
   ["kinds", { type: "array", items: { enum: ["pullRequest"] } }, 'Write "pullRequest" as "pull_request".'],
   ["user_id", { type: "string" }, "Write the name in camelCase."],
   ["created", { anyOf: [INSTANT, { type: "null" }] }, 'End the name of a time in "At".'],
-  ["createdAt", { type: "string" }, "Give a time the type Instant."],
+  ["createdAt", { type: "string" }, "Give a time the type Instant, or Rfc3339Time in a request."],
   ["idleTimeout", INTEGER, 'Give a duration in milliseconds, and end its name in "Ms".'],
   ["maxSize", { ...INTEGER, description: "Limit in bytes." }, 'Give a size in bytes, and end its name in "Bytes".'],
   ["severity", { enum: ["error"] }, ""],
