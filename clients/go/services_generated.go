@@ -1724,7 +1724,7 @@ func (s *FilesService) Usage(ctx context.Context, options ...CallOption) (*FileU
 }
 
 // Create uploads files, for example to send them with prompts (`fileId`). The body is a form (`multipart/form-data`) with one or more
-// files, at most `uploadedFiles`; other fields are ignored. Fails with `FILE_TOO_LARGE` if a file exceeds `uploadBytes`, or all
+// files, at most `uploadedFiles`, and no other fields. Fails with `FILE_TOO_LARGE` if a file exceeds `uploadBytes`, or all
 // together exceed `uploadFormBytes`. If the request fails or is cut off, nothing is stored; `/api/v1/uploads` can resume instead. A
 // file stays until somebody deletes it, except for a `draft`.
 //

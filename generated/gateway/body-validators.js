@@ -7847,7 +7847,7 @@ const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data5 === "string"){
 if(!func_d0331ab67afa(data5, data, "expiresAt")){
-const err0 = {instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"};
+const err0 = {instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2026-01-31T12:00:00Z"};
 if(vErrors === null){
 vErrors = [err0];
 }
@@ -12031,7 +12031,7 @@ const _errs15 = errors;
 if(errors === _errs15){
 if(typeof data5 === "string"){
 if(!func_d0331ab67afa(data5, data, "expiresAt")){
-validate_whole_NewApiKey.errors = [{instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"}];
+validate_whole_NewApiKey.errors = [{instancePath:instancePath+"/expiresAt",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2026-01-31T12:00:00Z"}];
 return false;
 }
 }

@@ -1628,7 +1628,7 @@ data["from"] = coerced7;
 if(errors === _errs23){
 if(typeof data7 === "string"){
 if(!func_d0331ab67afa(data7, data, "from")){
-validate_1078ee4cc713.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"}];
+validate_1078ee4cc713.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2026-01-31T12:00:00Z"}];
 return false;
 }
 }
@@ -1668,7 +1668,7 @@ data["to"] = coerced8;
 if(errors === _errs26){
 if(typeof data8 === "string"){
 if(!func_d0331ab67afa(data8, data, "to")){
-validate_1078ee4cc713.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"}];
+validate_1078ee4cc713.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2026-01-31T12:00:00Z"}];
 return false;
 }
 }
@@ -2071,7 +2071,7 @@ data["from"] = coerced5;
 if(errors === _errs15){
 if(typeof data5 === "string"){
 if(!func_d0331ab67afa(data5, data, "from")){
-validate_11f0b36aeffb.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"}];
+validate_11f0b36aeffb.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2026-01-31T12:00:00Z"}];
 return false;
 }
 }
@@ -2111,7 +2111,7 @@ data["to"] = coerced6;
 if(errors === _errs18){
 if(typeof data6 === "string"){
 if(!func_d0331ab67afa(data6, data, "to")){
-validate_11f0b36aeffb.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"}];
+validate_11f0b36aeffb.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2026-01-31T12:00:00Z"}];
 return false;
 }
 }
@@ -4801,7 +4801,7 @@ data["from"] = coerced5;
 if(errors === _errs18){
 if(typeof data5 === "string"){
 if(!func_d0331ab67afa(data5, data, "from")){
-validate_3d6133391dab.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"}];
+validate_3d6133391dab.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2026-01-31T12:00:00Z"}];
 return false;
 }
 }
@@ -4841,7 +4841,7 @@ data["to"] = coerced6;
 if(errors === _errs21){
 if(typeof data6 === "string"){
 if(!func_d0331ab67afa(data6, data, "to")){
-validate_3d6133391dab.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"}];
+validate_3d6133391dab.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2026-01-31T12:00:00Z"}];
 return false;
 }
 }
@@ -9821,7 +9821,7 @@ data["from"] = coerced5;
 if(errors === _errs15){
 if(typeof data5 === "string"){
 if(!func_d0331ab67afa(data5, data, "from")){
-validate_ad67da6e784b.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"}];
+validate_ad67da6e784b.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2026-01-31T12:00:00Z"}];
 return false;
 }
 }
@@ -9861,7 +9861,7 @@ data["to"] = coerced6;
 if(errors === _errs18){
 if(typeof data6 === "string"){
 if(!func_d0331ab67afa(data6, data, "to")){
-validate_ad67da6e784b.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"}];
+validate_ad67da6e784b.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2026-01-31T12:00:00Z"}];
 return false;
 }
 }
@@ -10297,7 +10297,7 @@ data["from"] = coerced3;
 if(errors === _errs11){
 if(typeof data3 === "string"){
 if(!func_d0331ab67afa(data3, data, "from")){
-validate_b3544b7ac123.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"}];
+validate_b3544b7ac123.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2026-01-31T12:00:00Z"}];
 return false;
 }
 }
@@ -10337,7 +10337,7 @@ data["to"] = coerced4;
 if(errors === _errs14){
 if(typeof data4 === "string"){
 if(!func_d0331ab67afa(data4, data, "to")){
-validate_b3544b7ac123.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"}];
+validate_b3544b7ac123.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2026-01-31T12:00:00Z"}];
 return false;
 }
 }
@@ -11605,7 +11605,7 @@ data["from"] = coerced7;
 if(errors === _errs23){
 if(typeof data7 === "string"){
 if(!func_d0331ab67afa(data7, data, "from")){
-validate_bfc73f8340dc.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"}];
+validate_bfc73f8340dc.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2026-01-31T12:00:00Z"}];
 return false;
 }
 }
@@ -11645,7 +11645,7 @@ data["to"] = coerced8;
 if(errors === _errs26){
 if(typeof data8 === "string"){
 if(!func_d0331ab67afa(data8, data, "to")){
-validate_bfc73f8340dc.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"}];
+validate_bfc73f8340dc.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2026-01-31T12:00:00Z"}];
 return false;
 }
 }
@@ -13320,7 +13320,7 @@ data["from"] = coerced3;
 if(errors === _errs8){
 if(typeof data3 === "string"){
 if(!func_d0331ab67afa(data3, data, "from")){
-validate_da38ae0cb734.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"}];
+validate_da38ae0cb734.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2026-01-31T12:00:00Z"}];
 return false;
 }
 }
@@ -13360,7 +13360,7 @@ data["to"] = coerced4;
 if(errors === _errs11){
 if(typeof data4 === "string"){
 if(!func_d0331ab67afa(data4, data, "to")){
-validate_da38ae0cb734.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z"}];
+validate_da38ae0cb734.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/Rfc3339Time/x-time",keyword:"x-time",params:{},message:"must be an existing date and time with a time zone, such as 2026-01-31T12:00:00Z"}];
 return false;
 }
 }

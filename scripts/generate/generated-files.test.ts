@@ -22,8 +22,8 @@ const BANNER =
  * nested JSON.
  */
 const SHOWN = new Set([...EXAMPLES, ...examplesOfProtocol("concordance")].flatMap((example) => stringsIn(parsed(example))));
-/** Example in the description of `Instant`. */
-const EXAMPLE_TIME = "2026-01-31T12:00:00.000Z";
+/** Day of the examples in the descriptions of times. */
+const EXAMPLE_DAY = "2026-01-31T";
 const TRACES = [ROOT.replace(/\/$/, ""), homedir(), tmpdir(), `${hostname()}.`, "file://"];
 
 /** Every text in a value that looks like a path or a time. */
@@ -35,7 +35,7 @@ function stringsIn(value: unknown): string[] {
 /** A text without the examples in it. */
 function withoutExamples(text: string): string {
   return text
-    .replaceAll(EXAMPLE_TIME, "")
+    .replaceAll(EXAMPLE_DAY, "")
     .replaceAll(/(?:"|&quot;)((?:\/|\d)[^"&\n]*)(?:"|&quot;)/g, (quoted, inner: string) => (SHOWN.has(inner) ? "" : quoted));
 }
 

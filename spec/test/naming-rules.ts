@@ -66,7 +66,8 @@ export function namingProblems({ $defs, operations, customOperations = [] }: Pro
     if (owner !== "JournalData" && !/^[a-z][a-zA-Z\d]*$/.test(name)) report("camelCase", "Write the name in camelCase.");
     if (/(^|_)status$/.test(words) && variants.flatMap(valuesOf).length > 0) report("state", 'Write "state", not "status".');
     if (isTime && !TIME_NAME.test(name)) report("At", 'End the name of a time in "At".');
-    if (/At$/.test(name) && variants.every(({ $ref }) => $ref === undefined)) report("Instant", "Give a time the type Instant, or Rfc3339Time in a request.");
+    if (/At$/.test(name) && variants.every(({ $ref }) => $ref === undefined))
+      report("Instant", "Give a time the type Instant, or Rfc3339Time in a request.");
     if (isNumber && DURATION_WITHOUT_MS.test(words)) report("Ms", 'Give a duration in milliseconds, and end its name in "Ms".');
     if (isNumber && (/_[kmg]i?b$/.test(words) || (/(Size|Length)$/.test(name) && /\bbytes\b/.test(schema.description ?? ""))))
       report("Bytes", 'Give a size in bytes, and end its name in "Bytes".');

@@ -7,21 +7,22 @@ import type { Call } from "../../core/request/call.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { retryOnConflict } from "../../core/request/resource.ts";
 import { transactAsMember } from "../../identity/people/members/holdings.ts";
+import { isLeftOpen } from "../../sessions/api/background/request-policy.ts";
+import type { ActivityFeed } from "../../sessions/directory/activity-feed.ts";
 import { findAutomation, findRun, requireControl, requireOwn, runsSeenBy } from "./automation-access.ts";
 import type { AutomationStore } from "./automation-store.ts";
+import { effectivePolicy } from "./policy.ts";
 import { toRun } from "./present-automation.ts";
 import { obstacleToRepeat, queueIsFull, repeatRun, repetitionOf } from "./repeat-run.ts";
 import { withdrawQuestions } from "./run-notices.ts";
 import { asAdded, endRun, OPEN_RUNS, RUN_JOB, type RunStore, runsAhead } from "./run-store.ts";
 import type { StepStore } from "./steps/step-store.ts";
 
-// @reads sessions: only their status shows that the agent of a run waits for an answer.
-const ASKING_SESSIONS = "SELECT id FROM sessions WHERE id IN (SELECT value FROM json_each(?)) AND status = 'waiting'";
-
 export interface AutomationRunsOperationsOptions extends Pick<ModuleContext, "storage" | "now"> {
   readonly automations: Pick<AutomationStore, "read">;
   readonly runs: Pick<RunStore, "read" | "open">;
   readonly steps: Pick<StepStore, "list">;
+  readonly activity: Pick<ActivityFeed, "query">;
 }
 
 /** `/api/v1/automation-runs` */
@@ -33,13 +34,16 @@ export class AutomationRunsOperations implements rest.AutomationRunsOperations<C
   }
 
   async read({ runId }: rest.AutomationRunsReadInput, call: Call) {
-    const { storage, runs, steps } = this.#options;
-    const { tenantId } = call.membership;
+    const { storage, runs, steps, activity } = this.#options;
+    const { tenantId, userId } = call.membership;
     const run = await findRun(runs, tenantId, runId);
     const view = (await runsSeenBy(storage, call.membership, [run]))(toRun(run, await steps.list(tenantId, run.id)));
     const working = [view, ...(view.steps ?? [])].flatMap(({ status, sessionId }) => (status === "running" && sessionId) || []);
-    const asking = await storage.query({ kind: "registry", tenantId }, ASKING_SESSIONS, [JSON.stringify(working)]);
-    return { status: 200, body: asking.length > 0 ? { ...view, needsPerson: true } : view } as const;
+    // The run stays readable while another gateway is unreachable.
+    const waiting = working.length === 0 ? [] : await activity.query(tenantId, { userId, waiting: true }).catch(() => []);
+    const requests = waiting.flatMap(({ session, pendingRequests }) => (working.includes(session.id) ? pendingRequests : []));
+    const needsPerson = requests.some((request) => isLeftOpen(request, effectivePolicy(run.definition, run.input)));
+    return { status: 200, body: needsPerson ? { ...view, needsPerson } : view } as const;
   }
 
   async cancel({ runId }: rest.AutomationRunsCancelInput, call: Call) {

@@ -71,7 +71,7 @@ export function automationsModule(context: ModuleContext, needs: Needs) {
         hasProject,
         repositories: needs.repositories.registry.store,
       }),
-      automationRuns: new AutomationRunsOperations(stores),
+      automationRuns: new AutomationRunsOperations({ ...stores, activity: needs.sessions.activity }),
       automationRunSteps: new AutomationRunStepsOperations(stores),
     },
     // A single gateway needs `stopJob` too, as its data may come from a cluster.

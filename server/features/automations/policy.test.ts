@@ -1,10 +1,11 @@
-import { expect, test } from "vitest";
-import type { Automation, InboxPage, PermissionOption, Session } from "../../../generated/gateway/types.ts";
+import { expect, onTestFinished, test, vi } from "vitest";
+import type { Automation, InboxPage, PermissionOption, RecordedRun, Session } from "../../../generated/gateway/types.ts";
 import { type ScriptedTurn, scriptedSettings } from "../../agents/testing/scripted-agents.ts";
 import { stub } from "../../core/request/testing/access-checks.ts";
+import { ActivityFeed } from "../../sessions/directory/activity-feed.ts";
 import type { Definition } from "./automation.ts";
 import { effectivePolicy, fitsOwnSession, repairPermissionsOf, statedPolicy } from "./policy.ts";
-import { AUTOMATIONS, AutomatedGateway } from "./testing/automated-gateway.ts";
+import { AUTOMATIONS, AutomatedGateway, RUNS } from "./testing/automated-gateway.ts";
 
 const OPTIONS: PermissionOption[] = (["allow_always", "allow_once", "reject_once"] as const).map((kind) => ({
   optionId: kind,
@@ -59,6 +60,21 @@ test.each([
   await acme.until("succeeded");
 });
 
+test("a request that the policy is about to answer needs no person", async () => {
+  const acme = await AutomatedGateway.start();
+  const { id: runId } = await acme.run((await acme.create({ policy: { permissions: "allow" } })).id);
+  const turn = await acme.agents.next();
+  const { sessionId: id } = await acme.until("running", runId);
+  const query = vi.spyOn(ActivityFeed.prototype, "query");
+  onTestFinished(() => query.mockRestore());
+  const needsPerson = async (type: string) => {
+    query.mockResolvedValue([stub({ session: { id }, pendingRequests: [{ type }] })]);
+    return (await acme.call<RecordedRun>("GET", `${RUNS}/${runId}`)).body.needsPerson;
+  };
+  expect([await needsPerson("permission_requested"), await needsPerson("question_requested")]).toEqual([undefined, true]);
+  turn.succeed();
+});
+
 test("with ask, the creator is notified and answers", async () => {
   const acme = await AutomatedGateway.start({ config: { reminderMs: 1 } });
   const { id: runId } = await acme.run((await acme.create({ ...WEBHOOK, policy: { permissions: "ask" } })).id);
@@ -68,7 +84,7 @@ test("with ask, the creator is notified and answers", async () => {
   await expect.poll(inbox).toHaveLength(1);
   const { sessionId = "" } = await acme.until("running", runId);
   const [{ requestId } = { requestId: "" }] = (await acme.watcher.join(sessionId)).pendingRequests;
-  const needsPerson = async () => (await acme.until("running", runId)).needsPerson;
+  const needsPerson = async () => (await acme.call<RecordedRun>("GET", `${RUNS}/${runId}`)).body.needsPerson;
   await expect.poll(needsPerson).toBe(true);
   await acme.call("POST", `/api/v1/sessions/${sessionId}/answers`, { requestId, optionId: "allow_always" });
   expect(await asked).toBe("allow_always");

@@ -24,7 +24,10 @@ test("a credential is stored, replaced, listed and deleted, and no answer or jou
   expect(await call(gateway, "GET", PATH)).toEqual(replaced);
   expect((await call(gateway, "GET", CREDENTIALS)).body).toEqual({ items: [replaced.body], nextCursor: null });
   for (const method of ["PUT", "DELETE"]) {
-    const late = await call(gateway, method, PATH, { body: { value: "late" }, headers: { "if-match": created.etag } });
+    const late = await call(gateway, method, PATH, {
+      ...(method === "PUT" && { body: { value: "late" } }),
+      headers: { "if-match": created.etag },
+    });
     expect(late).toMatchObject({ status: 409, body: { code: "VERSION_CONFLICT" } });
   }
   expect((await call(gateway, "DELETE", PATH)).status).toBe(204);

@@ -111,7 +111,8 @@ function agentNote({ session, pendingCount, pause }: SessionActivity, landings: 
   if (landing === undefined) return undefined;
   const id = shortId(session.id);
   const who = landing.sessionId !== session.id ? "A reviewer" : landing.state === "working" ? "A task" : "A repair";
-  if (pendingCount > 0) return `${who} needs an answer: diminuendo chat --session ${id}`;
+  // The landing answers routine requests by itself.
+  if (pendingCount > 0 && landing.needsPerson) return `${who} needs an answer: diminuendo chat --session ${id}`;
   return pause && harmless(`${id}  ${pauseText(pause)}`);
 }
 

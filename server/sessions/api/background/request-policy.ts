@@ -17,13 +17,18 @@ export interface SelectivePolicy extends RequestPolicy {
 
 const DISMISSED: RequestAnswer = { dismissed: true };
 
+/** Whether a policy leaves a request to a person. Pure. */
+export function isLeftOpen({ type }: Pick<OpenRequest, "type">, { permissions, questions }: RequestPolicy): boolean {
+  return (type === "question_requested" ? questions : permissions) === "ask";
+}
+
 /** Returns the answer to a request of the agent; null to leave it open. Never chooses an option that would outlast the turn. Pure. */
-function answerByPolicy(request: OpenRequest, { permissions, questions }: RequestPolicy): RequestAnswer | null {
-  if (request.type === "question_requested") return questions === "ask" ? null : DISMISSED;
-  if (permissions === "ask") return null;
+function answerByPolicy(request: OpenRequest, policy: RequestPolicy): RequestAnswer | null {
+  if (isLeftOpen(request, policy)) return null;
+  if (request.type === "question_requested") return DISMISSED;
   const optionOf = (wanted: string) => request.options.find(({ kind }) => kind === wanted);
   // Agents take a dismissal as the end of the turn, but continue after a rejection.
-  const option = optionOf(`${permissions}_once`) ?? optionOf("reject_once");
+  const option = optionOf(`${policy.permissions}_once`) ?? optionOf("reject_once");
   return option === undefined ? DISMISSED : { dismissed: false, optionId: option.optionId };
 }
 

@@ -56,7 +56,7 @@ function addTimeKeyword(ajv: Ajv): void {
   ajv.addKeyword({
     keyword: "x-time",
     type: "string",
-    error: { message: "must be an existing date and time with a time zone, such as 2030-01-31T12:00:00Z" },
+    error: { message: "must be an existing date and time with a time zone, such as 2026-01-31T12:00:00Z" },
     code: (context) => {
       const { data, it } = context;
       context.fail(_`!${imported(context, "normalizeTime")}(${data}, ${it.parentData}, ${it.parentDataProperty})`);

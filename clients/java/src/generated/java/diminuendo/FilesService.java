@@ -52,7 +52,7 @@ public final class FilesService {
 
   /**
    * Uploads files, for example to send them with prompts ({@code fileId}). The body is a form ({@code multipart/form-data}) with one or more
-   * files, at most {@code uploadedFiles}; other fields are ignored. Fails with {@code FILE_TOO_LARGE} if a file exceeds {@code uploadBytes}, or all
+   * files, at most {@code uploadedFiles}, and no other fields. Fails with {@code FILE_TOO_LARGE} if a file exceeds {@code uploadBytes}, or all
    * together exceed {@code uploadFormBytes}. If the request fails or is cut off, nothing is stored; {@code /api/v1/uploads} can resume instead. A
    * file stays until somebody deletes it, except for a {@code draft}.
    * <p>The form has to arrive within an hour. The SDKs send one form, except that {@code uploadFile} of the TypeScript SDK uses a resumable upload
@@ -72,7 +72,7 @@ public final class FilesService {
 
   /**
    * Uploads files, for example to send them with prompts ({@code fileId}). The body is a form ({@code multipart/form-data}) with one or more
-   * files, at most {@code uploadedFiles}; other fields are ignored. Fails with {@code FILE_TOO_LARGE} if a file exceeds {@code uploadBytes}, or all
+   * files, at most {@code uploadedFiles}, and no other fields. Fails with {@code FILE_TOO_LARGE} if a file exceeds {@code uploadBytes}, or all
    * together exceed {@code uploadFormBytes}. If the request fails or is cut off, nothing is stored; {@code /api/v1/uploads} can resume instead. A
    * file stays until somebody deletes it, except for a {@code draft}.
    * <p>The form has to arrive within an hour. The SDKs send one form, except that {@code uploadFile} of the TypeScript SDK uses a resumable upload
