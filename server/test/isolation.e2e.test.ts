@@ -57,6 +57,8 @@ test("every endpoint answers another tenant's session like one that does not exi
   const hash = "0".repeat(40);
   const queries: Record<string, string[]> = {
     SessionFiles: ["?path=secret.txt"],
+    find: ["?query=secret"],
+    kept: [""],
     SessionRewinds: [`?turnId=${randomUUID()}`],
     events: ["", "?afterSeq=0"],
     diff: [`?from=${hash}&to=${hash}&path=secret.txt`],
@@ -75,7 +77,7 @@ test("every endpoint answers another tenant's session like one that does not exi
         .replace("{iteration}", "1")
         .replace("{hash}", "0".repeat(64))
         .replace("{name}", "tickets");
-      for (const query of queries[resource] ?? queries[name] ?? [""]) {
+      for (const query of queries[name] ?? queries[resource] ?? [""]) {
         const response = await gateway.request(method, url + query, {
           token: EVE,
           ...(["POST", "PATCH", "PUT"].includes(method) ? { body: example } : {}),

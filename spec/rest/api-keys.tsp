@@ -164,7 +164,7 @@ interface ApiKeys {
   @stepUp
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT,
-    ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT
+    ErrorCode.PRECONDITION_FAILED
   )
   update(@path apiKeyId: ApiKeyId, ...VersionedRequest, ...IdempotentRequest, @body body: ApiKeyPatch): Versioned<ApiKey> | Problem;
 
@@ -174,7 +174,7 @@ interface ApiKeys {
   @route("/{apiKeyId}")
   @permission(Permission.configWrite)
   @stepUp
-  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT)
+  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
   delete(@path apiKeyId: ApiKeyId, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 
   /**

@@ -465,7 +465,7 @@ interface Automations {
   @post
   @route("/preview")
   @permission(Permission.automationRead)
-  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.CONFLICT)
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE)
   preview(...IdempotentRequest, @body body: TriggerPreview): {
     @body body: PlannedRuns;
   } | Problem;
@@ -493,7 +493,7 @@ interface Automations {
   @delete
   @route("/{automationId}")
   @permission(Permission.automationWrite)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
   delete(@path automationId: AutomationId, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 
   /** Starts a run of an automation of the caller, even if it is paused. The policy `overlap` applies. */

@@ -375,7 +375,7 @@ interface Billing {
   @namesMembers("members")
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
-    ErrorCode.MEMBER_NOT_FOUND, ErrorCode.CONFLICT
+    ErrorCode.MEMBER_NOT_FOUND
   )
   writeBudget(...VersionedRequest, ...IdempotentRequest, @body body: Budget): Versioned<TenantBudget> | Problem;
 }

@@ -62,6 +62,7 @@ model Page<T> {
 }
 
 /** Header that makes a change safe to retry. */
+@raises(ErrorCode.CONFLICT)
 model IdempotentRequest {
   /**
    * Unique key chosen by the client. Repeating a request with the same key and body within 24 hours returns the stored response

@@ -175,7 +175,7 @@ interface Credentials {
   @stepUp
   @raises(
     ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
-    ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT
+    ErrorCode.CONFIG_UNAVAILABLE
   )
   delete(@path name: CredentialName, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 }

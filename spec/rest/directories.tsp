@@ -179,7 +179,7 @@ interface Directories {
   @route("/scim-token")
   @permission(Permission.tenantAdmin)
   @stepUp
-  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND)
   deleteToken(@path name: SignInProviderName, ...IdempotentRequest): Deleted | Problem;
 }
 

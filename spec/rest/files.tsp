@@ -238,7 +238,7 @@ interface Files {
   @delete
   @route("/{fileId}")
   @permission(Permission.fileWrite)
-  @raises(ErrorCode.FILE_NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT)
+  @raises(ErrorCode.FILE_NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
   delete(
     @path fileId: FileId,
     ...IdempotentRequest,

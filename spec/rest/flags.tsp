@@ -71,10 +71,7 @@ interface Flags {
   @put
   @route("/api/v1/flags")
   @forOperators
-  @raises(
-    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
-    ErrorCode.CONFLICT
-  )
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
   write(...VersionedRequest, ...IdempotentRequest, @body body: FlagSet): Versioned<FlagSet> | Problem;
 
   /** Returns the flags that are on for the caller's tenant. */

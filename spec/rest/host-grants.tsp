@@ -122,7 +122,7 @@ interface SessionHostGrants {
   @route("/{grantId}")
   @permission(Permission.sessionWrite)
   @sessionScoped
-  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND)
   delete(
     @path sessionId: SessionId,
 
@@ -147,7 +147,7 @@ interface HostGrants {
   @delete
   @route("/{grantId}")
   @permission(Permission.integrationManage)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  @raises(ErrorCode.NOT_FOUND)
   delete(
     /** ID of the grant. */
     @path grantId: Uuid,

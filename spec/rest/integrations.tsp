@@ -229,6 +229,6 @@ interface Integrations {
   @route("/{integration}")
   @permission(Permission.integrationManage)
   @stepUp
-  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT)
+  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
   delete(@path integration: IntegrationName, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 }

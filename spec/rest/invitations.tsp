@@ -121,7 +121,7 @@ interface Invitations {
   @delete
   @route("/{invitationId}")
   @permission(Permission.memberWrite)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  @raises(ErrorCode.NOT_FOUND)
   delete(@path invitationId: InvitationId, ...IdempotentRequest): Deleted | Problem;
 
   /**

@@ -125,7 +125,7 @@ interface McpConnections {
   @route("/{name}")
   @permission(Permission.sessionRead)
   @stepUp
-  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND)
   delete(@path name: McpServerName, ...IdempotentRequest): Deleted | Problem;
 }
 

@@ -170,7 +170,7 @@ interface SessionMcpServers {
   @route("/{name}")
   @permission(Permission.sessionWrite)
   @sessionScoped
-  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND)
   delete(@path sessionId: SessionId, @path name: McpServerName, ...IdempotentRequest): Deleted | Problem;
 }
 
@@ -199,7 +199,7 @@ interface AgentMcpServers {
   @delete
   @route("/{name}")
   @permission(Permission.configManage)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  @raises(ErrorCode.NOT_FOUND)
   delete(@path agentType: AgentType, @path name: McpServerName, ...IdempotentRequest): Deleted | Problem;
 }
 
@@ -238,7 +238,7 @@ interface McpServers {
   @delete
   @route("/{name}")
   @permission(Permission.credentialManage)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
   delete(@path name: McpServerName, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 }
 

@@ -101,8 +101,7 @@ interface Me {
   @route("/preferences")
   @permission(Permission.configWrite)
   @raises(
-    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE,
-    ErrorCode.CONFLICT
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE
   )
   updatePreferences(...VersionedRequest, ...IdempotentRequest, @body body: PreferencesPatch): Versioned<Preferences> | Problem;
 
@@ -133,6 +132,6 @@ interface Me {
   @delete
   @route("/devices/{deviceId}")
   @permission(Permission.configWrite)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE)
   deleteDevice(@path deviceId: DeviceId, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 }

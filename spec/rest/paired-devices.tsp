@@ -76,7 +76,7 @@ interface PairedDevices {
   @delete
   @route("/{pairedDeviceId}")
   @forOperators
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  @raises(ErrorCode.NOT_FOUND)
   delete(@path pairedDeviceId: PairedDeviceId, ...IdempotentRequest): Deleted | Problem;
 }
 

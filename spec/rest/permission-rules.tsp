@@ -83,7 +83,7 @@ interface PermissionRules {
   @delete
   @route("/{ruleId}")
   @permission(Permission.sessionRead)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  @raises(ErrorCode.NOT_FOUND)
   delete(
     /** ID of the rule. */
     @path ruleId: Uuid,

@@ -91,7 +91,7 @@ interface PersonalCredentials {
   @route("/{name}")
   @permission(Permission.sessionRead)
   @stepUp
-  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT)
+  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
   delete(@path name: CredentialName, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 }
 
@@ -153,7 +153,7 @@ interface PersonalSignedInAgents {
   @route("/{agentType}")
   @permission(Permission.sessionRead)
   @stepUp
-  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND)
   delete(@path agentType: AgentType, ...IdempotentRequest): Deleted | Problem;
 }
 
@@ -178,7 +178,7 @@ interface SignedInAgents {
   @delete
   @route("/{agentType}")
   @forOperators
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.CONFLICT)
+  @raises(ErrorCode.NOT_FOUND)
   delete(@path agentType: AgentType, ...IdempotentRequest): Deleted | Problem;
 
   /**

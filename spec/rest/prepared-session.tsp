@@ -40,7 +40,6 @@ interface PreparedSession {
   @summary("Discards the prepared session")
   @delete
   @permission(Permission.sessionCreate)
-  @raises(ErrorCode.CONFLICT)
   discard(...IdempotentRequest): Deleted | Problem;
 }
 

@@ -84,7 +84,7 @@ interface Retention {
   @expensive
   @route("/retention/preview")
   @permission(Permission.configManage, Permission.sessionRead)
-  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT)
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.CONFIG_UNAVAILABLE)
   preview(...IdempotentRequest, @body body: RetentionPreviewRequest): {
     @body body: RetentionPreview;
   } | Problem;
@@ -95,7 +95,7 @@ interface Retention {
   @expensive
   @route("/automations/{automationId}/retention/preview")
   @permission(Permission.automationRead, Permission.sessionRead)
-  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT)
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE)
   previewAutomation(@path automationId: AutomationId, ...IdempotentRequest, @body body: RetentionPreviewRequest): {
     @body body: RetentionPreview;
   } | Problem;

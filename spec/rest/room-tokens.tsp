@@ -104,6 +104,6 @@ interface RoomTokens {
   @post
   @route("/revoke")
   @permission(Permission.roomManage)
-  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.CONFLICT)
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE)
   revoke(...IdempotentRequest, @body body: RoomTokenRevocation): VisitorRevoked | Problem;
 }

@@ -418,7 +418,7 @@ interface Rooms {
   @namesMembers("members")
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.ROOM_NOT_FOUND, ErrorCode.AGENT_NOT_FOUND, ErrorCode.VERSION_CONFLICT,
-    ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT
+    ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE
   )
   update(@path roomId: RoomId, ...VersionedRequest, ...IdempotentRequest, @body body: RoomPatch): Versioned<Room> | Problem;
 
@@ -429,10 +429,7 @@ interface Rooms {
   @delete
   @route("/{roomId}")
   @permission(Permission.roomCreate)
-  @raises(
-    ErrorCode.ROOM_NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE,
-    ErrorCode.CONFLICT
-  )
+  @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE)
   delete(@path roomId: RoomId, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 
   /**
@@ -454,7 +451,7 @@ interface Rooms {
   @delete
   @route("/{roomId}/members/{userId}")
   @permission(Permission.roomRead)
-  @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT)
+  @raises(ErrorCode.ROOM_NOT_FOUND, ErrorCode.CONFIG_UNAVAILABLE)
   uninvite(@path roomId: RoomId, @path userId: UserId, ...IdempotentRequest): Deleted | Problem;
 
   /** Lists the people and agents who are in a room, sorted by ID. */

@@ -126,6 +126,6 @@ interface SessionProcesses {
   @route("/{processId}")
   @permission(Permission.sessionWrite)
   @sessionScoped
-  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.AGENT_UNAVAILABLE, ErrorCode.CONFLICT)
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND, ErrorCode.AGENT_UNAVAILABLE)
   delete(@path sessionId: SessionId, @path processId: ProcessId, ...IdempotentRequest): Deleted | Problem;
 }

@@ -340,7 +340,7 @@ interface SessionPullRequests {
   @raises(
     ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED, ErrorCode.NOT_FOUND,
     ErrorCode.INVALID_STATE,
-    ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE, ErrorCode.CONFLICT
+    ErrorCode.INTEGRATION_NOT_CONNECTED, ErrorCode.INTEGRATION_REFUSED, ErrorCode.INTEGRATION_UNAVAILABLE
   )
   cancelAutoMerge(@path sessionId: SessionId, ...IdempotentRequest): SessionPullRequest | Problem;
 

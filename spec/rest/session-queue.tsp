@@ -40,7 +40,7 @@ interface SessionQueue {
   @route("/{turnId}")
   @permission(Permission.sessionWrite)
   @sessionScoped
-  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.TURN_NOT_QUEUED, ErrorCode.CONFLICT)
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.TURN_NOT_QUEUED)
   update(@path sessionId: SessionId, @path turnId: TurnId, ...IdempotentRequest, @body body: QueuedTurnPatch): TurnReceipt | Problem;
 
   /** Withdraws a queued turn, and releases its credits. Fails with `TURN_NOT_QUEUED` if it has started in the meantime. */
@@ -49,6 +49,6 @@ interface SessionQueue {
   @route("/{turnId}")
   @permission(Permission.sessionWrite)
   @sessionScoped
-  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.TURN_NOT_QUEUED, ErrorCode.CONFLICT)
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.TURN_NOT_QUEUED)
   withdraw(@path sessionId: SessionId, @path turnId: TurnId, ...IdempotentRequest): Deleted | Problem;
 }

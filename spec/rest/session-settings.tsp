@@ -43,7 +43,7 @@ interface SessionSettings {
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.SESSION_ARCHIVED,
     ErrorCode.INVALID_STATE, ErrorCode.TURN_IN_PROGRESS, ErrorCode.AGENT_UNAVAILABLE, ErrorCode.AGENT_FAILED, ErrorCode.UPSTREAM_TIMEOUT,
-    ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT
+    ErrorCode.CONFIG_UNAVAILABLE
   )
   update(@path sessionId: SessionId, ...IdempotentRequest, @body body: AgentSettingsPatch): AgentSettings | Problem;
 }

@@ -45,7 +45,7 @@ interface SessionValues {
   @sessionScoped
   @raises(
     ErrorCode.SESSION_NOT_FOUND, ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
-    ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT
+    ErrorCode.CONFIG_UNAVAILABLE
   )
   update(
     @path sessionId: SessionId,

@@ -300,7 +300,7 @@ interface Sessions {
   @sessionScoped
   @raises(
     ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.INVALID_STATE, ErrorCode.SESSION_NOT_FOUND, ErrorCode.NOT_FOUND,
-    ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.CONFLICT
+    ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE
   )
   @fixedFields("agentType", "instructions", "branchHint", "source", "repository", "archived", "members", "settings", "mcpServers", "mcpServerNames")
   update(@path sessionId: SessionId, ...VersionedRequest, ...IdempotentRequest, @body body: SessionPatch): Versioned<Session> | Problem;
@@ -311,7 +311,7 @@ interface Sessions {
   @route("/{sessionId}")
   @permission(Permission.sessionDelete)
   @sessionScoped
-  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT)
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
   delete(@path sessionId: SessionId, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 
   /**

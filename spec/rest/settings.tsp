@@ -49,8 +49,7 @@ interface TenantSettings {
   @patch(#{ implicitOptionality: false })
   @permission(Permission.configManage)
   @raises(
-    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE,
-    ErrorCode.CONFLICT
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE
   )
   update(...VersionedRequest, ...IdempotentRequest, @body body: SettingsPatch): Versioned<Settings> | Problem;
 }

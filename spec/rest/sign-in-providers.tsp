@@ -164,6 +164,6 @@ interface SignInProviders {
   @route("/{name}")
   @permission(Permission.tenantAdmin)
   @stepUp
-  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT)
+  @raises(ErrorCode.STEP_UP_REQUIRED, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
   delete(@path name: SignInProviderName, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 }

@@ -172,8 +172,7 @@ interface Skills {
   @route("/{skillId}")
   @permission(Permission.skillManage)
   @raises(
-    ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.OBJECTS_UNAVAILABLE,
-    ErrorCode.CONFLICT
+    ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFIG_UNAVAILABLE, ErrorCode.OBJECTS_UNAVAILABLE
   )
   delete(@path skillId: SkillId, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 

@@ -150,6 +150,6 @@ interface Uploads {
   @delete
   @route("/{uploadId}")
   @permission(Permission.fileWrite)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.PRECONDITION_FAILED)
   delete(@path uploadId: FileId, ...TusRequest, ...IdempotentRequest): Deleted | Problem;
 }

@@ -42,7 +42,7 @@ interface SessionPauses {
   @route("/stop")
   @permission(Permission.sessionWrite)
   @sessionScoped
-  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.INVALID_STATE, ErrorCode.CONFLICT)
+  @raises(ErrorCode.SESSION_NOT_FOUND, ErrorCode.INVALID_STATE)
   stop(@path sessionId: SessionId, ...IdempotentRequest): PauseEnded | Problem;
 }
 
@@ -56,7 +56,7 @@ interface LimitChoices {
   @summary("Sets what happens at a usage limit")
   @put
   @permission(Permission.sessionWrite, Permission.sessionCreate)
-  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND, ErrorCode.CONFLICT)
+  @raises(ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.AGENT_NOT_FOUND)
   write(@path agentType: AgentType, ...IdempotentRequest, @body body: LimitChoice): {
     @body body: LimitChoice;
   } | Problem;

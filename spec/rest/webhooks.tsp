@@ -224,8 +224,7 @@ interface Webhooks {
   @route("/{webhookId}")
   @permission(Permission.integrationManage, Permission.auditRead)
   @raises(
-    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED,
-    ErrorCode.CONFLICT
+    ErrorCode.INVALID_JSON, ErrorCode.MESSAGE_TOO_LARGE, ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED
   )
   update(@path webhookId: WebhookId, ...VersionedRequest, ...IdempotentRequest, @body body: WebhookPatch): Versioned<Webhook> | Problem;
 
@@ -233,7 +232,7 @@ interface Webhooks {
   @delete
   @route("/{webhookId}")
   @permission(Permission.integrationManage)
-  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED, ErrorCode.CONFLICT)
+  @raises(ErrorCode.NOT_FOUND, ErrorCode.VERSION_CONFLICT, ErrorCode.PRECONDITION_FAILED)
   delete(@path webhookId: WebhookId, ...VersionedRequest, ...IdempotentRequest): Deleted | Problem;
 
   /**

@@ -21,7 +21,10 @@ extern dec rpcCode(target: EnumMember, code: valueof int32);
 /** Marks an error code after which the request may have taken effect. After all other codes it has not. */
 extern dec outcomeUnknown(target: EnumMember);
 
-/** Error codes that a method or operation can fail with. On a namespace: those of all its methods and operations. */
+/**
+ * Error codes that a method or operation can fail with. On a namespace: those of all its methods and operations. On a model of
+ * parameters: those of each operation that spreads it.
+ */
 extern dec raises(target: Namespace | Model | Operation, ...codes: EnumMember[]);
 
 /** Marks an error code after which the same request may succeed later. */

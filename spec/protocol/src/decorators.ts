@@ -204,8 +204,13 @@ export function wireName(member: EnumMember): string {
 
 /** Returns the codes that a method or operation can fail with, including those of the whole protocol, in the order of their table. */
 export function raisedErrorCodes(program: Program, protocol: Namespace | null, target: Model | Operation): string[] {
-  const raised = new Set([...((protocol && raisedErrors.get(program, protocol)) ?? []), ...(raisedErrors.get(program, target) ?? [])]);
+  const spread = target.kind === "Operation" ? modelsSpreadInto(target.parameters) : [];
+  const raised = new Set([protocol, target, ...spread].flatMap((one) => (one && raisedErrors.get(program, one)) ?? []));
   return errorCodeTables(raised).flatMap((members) => members.filter((member) => raised.has(member)).map(({ name }) => name));
+}
+
+function modelsSpreadInto({ sourceModels }: Model): Model[] {
+  return sourceModels.flatMap(({ model }) => [model, ...modelsSpreadInto(model)]);
 }
 
 function errorCodeTables(members: Set<EnumMember>): EnumMember[][] {
