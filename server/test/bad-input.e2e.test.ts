@@ -165,7 +165,6 @@ test.each([
 
 /** Error codes of valid messages that refer to something missing. */
 const ABOUT_NOTHING: Readonly<Record<string, ErrorCode>> = {
-  create_session: "INTEGRATION_NOT_CONNECTED",
   stop_turn: "NO_ACTIVE_TURN",
   steer: "NO_ACTIVE_TURN",
   answer_question: "QUESTION_NOT_FOUND",
@@ -194,10 +193,11 @@ test("fields that nobody knows are passed over", async () => {
     const client = await gateway.connect();
     const sessionId = sessionProperty === null ? {} : { sessionId: await client.createSession() };
     const extra = { extra: { deep: [null] }, "": 1, sessionid: 7, constructor: "x", "a/b~c": true };
-    // `source` excludes `repository`.
-    const answer = await client.ask({ ...fieldsOf(type), source: undefined, ...sessionId, ...extra, type });
+    // The other fields of a new session name what the tenant does not have.
+    const fields = type === "create_session" ? { agentType: "echo" } : fieldsOf(type);
+    const answer = await client.ask({ ...fields, ...sessionId, ...extra, type });
     const code = ABOUT_NOTHING[type];
-    expect(answer, type).toMatchObject(code === undefined ? { type: reply } : { type: "error", code });
+    expect(answer, JSON.stringify(answer)).toMatchObject(code === undefined ? { type: reply } : { type: "error", code });
   }
 });
 

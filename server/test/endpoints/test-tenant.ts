@@ -47,10 +47,10 @@ export class TestTenant implements FixtureTenant {
       await this.#addItem(endpoint.path, path);
     const isJson = endpoint.body !== null;
     const body = isJson ? await this.complete(example.body as Fields, values.body as Fields) : values.body;
-    const [query, headers] = [
-      { ...example.query, ...values.query },
-      { ...example.headers, ...values.headers },
-    ];
+    // The fixture of a resource has the parameters of all its endpoints.
+    const own = Object.entries(values.query ?? {}).filter(([name]) => endpoint.parameters.some((one) => one.name === name));
+    const query = { ...example.query, ...(given?.query ?? Object.fromEntries(own)) };
+    const headers = { ...example.headers, ...values.headers };
     return { endpoint, path, query, headers, ...(body === undefined ? {} : { body }) };
   }
 
