@@ -1,4 +1,5 @@
-import { diffChars } from "diff";
+// Every command loads this module, and the whole package takes 15 ms.
+import { diffChars } from "diff/lib/diff/character.js";
 
 /** Number of characters of a name that are compared. */
 const MAX_COMPARED_LENGTH = 64;

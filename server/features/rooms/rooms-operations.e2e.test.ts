@@ -11,9 +11,10 @@ test("a room is created, changed live and deleted by those who may, and the jour
   const { call } = gateway;
   const room = { id: "game", name: "Game", description: "Chess", maxSize: 4 };
   expect((await call(VIEWER, "POST", "", room)).status).toBe(403);
-  const created = await call(BOB, "POST", "", { ...room, createdBy: "ada" }, { "idempotency-key": "k" });
+  expect((await call(BOB, "POST", "", { ...room, createdBy: "ada" })).status).toBe(400);
+  const created = await call(BOB, "POST", "", room, { "idempotency-key": "k" });
   expect(created).toMatchObject({ status: 201, body: { ...room, events: [{ name: "*" }], createdBy: "bob", predefined: false } });
-  expect((await call(BOB, "POST", "", { ...room, createdBy: "ada" }, { "idempotency-key": "k" })).body).toEqual(created.body);
+  expect((await call(BOB, "POST", "", room, { "idempotency-key": "k" })).body).toEqual(created.body);
   for (const id of ["game", "lobby"]) expect((await call(CAROL, "POST", "", { ...room, id })).body["code"]).toBe("ROOM_EXISTS");
   const carol = await gateway.connect(CAROL);
   const { epoch } = await joinRoom(carol, "game");

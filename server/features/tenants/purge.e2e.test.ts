@@ -49,8 +49,8 @@ test("after a purge no file has the tenant's marker, only the states of tenants 
   await gateway.close();
   const next = await startWithOperator({ dataDir });
   expect(await next.ada("GET", "me")).toMatchObject({ status: 410, body: { code: "TENANT_ARCHIVED" } });
-  for (const path of ["tenants", "tenants/acme/resume"])
-    expect(await next.operator("POST", path, { id: "acme" })).toMatchObject({ status: 409 });
+  expect(await next.operator("POST", "tenants", { id: "acme" })).toMatchObject({ status: 409 });
+  expect(await next.operator("POST", "tenants/acme/resume")).toMatchObject({ status: 409 });
   expect(await next.operator("POST", "tenants/acme/purge", { name: MARKER })).toMatchObject({ status: 202, body: { state: "purged" } });
   expect(existsSync(join(dataDir, "tenants", "acme"))).toBe(false);
 });
