@@ -10,9 +10,16 @@ const MAX_NAMED = 5;
 /** Maximum length of a name in an error, in code points. */
 const MAX_NAME_LENGTH = 60;
 
-/** Rejects the fields of a value that its shape does not accept, because they would have no effect. @throws GatewayError INVALID_MESSAGE */
+/**
+ * Rejects the fields of a value that its shape does not accept, because they would have no effect. Deletes the read-only fields of a
+ * resource that is sent back, so that no handler stores them.
+ *
+ * @throws GatewayError INVALID_MESSAGE
+ */
 export function rejectUnknown(value: object, shape: Shape): void {
-  const unknown = [...unknownFields(value, shape).take(MAX_NAMED)];
+  const sentBack: [object, string][] = [];
+  const unknown = [...unknownFields(value, shape, (resource, name) => sentBack.push([resource, name])).take(MAX_NAMED)];
+  for (const [resource, name] of sentBack) Reflect.deleteProperty(resource, name);
   const [first] = unknown;
   if (first === undefined) return;
   const details = unknown.map((field) => ({
