@@ -3,7 +3,7 @@ import { type Columns, fromRows, json, toSql } from "../../core/storage/columns.
 import { type Actor, type EntryDraft, journalEntry } from "../../core/storage/journal-entry.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import type { Definition, StoredAutomation } from "./automation.ts";
+import { type Definition, definedPart, type StoredAutomation } from "./automation.ts";
 import { nextSlot, type Slot } from "./triggers/schedule.ts";
 
 /** Type of the jobs that wait for planned times. Their key is made by `slotKey`. */
@@ -20,9 +20,12 @@ export type AutomationChange = Partial<
   Pick<StoredAutomation, "name" | "definition" | "state" | "problem" | "anchor" | "secrets" | "sessionId">
 >;
 
+const DEFINITION = json<Definition>("definition");
+
 const CHANGEABLE: Columns<Required<AutomationChange>> = {
   name: "name",
-  definition: json("definition"),
+  // Earlier releases have stored every field of a request.
+  definition: { ...DEFINITION, read: (row) => definedPart(DEFINITION.read(row)) },
   state: "state",
   problem: "problem",
   anchor: "anchor",

@@ -47,6 +47,17 @@ export interface Definition {
   readonly maxCost?: string;
 }
 
+const DEFINITION_FIELDS: Record<keyof Definition, true> = {
+  ...{ agentType: true, projectId: true, prompt: true, steps: true, settings: true, policy: true, session: true, triggers: true },
+  ...{ overlap: true, maxFailures: true, maxRunsPerDay: true, maxCostPerDay: true, catchUp: true, timeoutMinutes: true },
+  ...{ report: true, github: true, retention: true, review: true, maxCost: true },
+};
+
+/** Omits the fields that are not part of a definition. An automation that is sent back has its ID and its secret `webhookUrl`. */
+export function definedPart<Fields extends object>(fields: Fields): Fields {
+  return Object.fromEntries(Object.entries(fields).filter(([name]) => Object.hasOwn(DEFINITION_FIELDS, name))) as Fields;
+}
+
 /** A stored automation. Times are in Unix milliseconds. */
 export interface StoredAutomation {
   /** Position in the order of creation. */

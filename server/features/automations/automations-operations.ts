@@ -21,7 +21,7 @@ import { newToken } from "../../core/security/tokens.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { transactAsMember } from "../../identity/people/members/holdings.ts";
-import type { Definition, StoredAutomation } from "./automation.ts";
+import { type Definition, definedPart, type StoredAutomation } from "./automation.ts";
 import {
   findAutomation,
   landingPermissions,
@@ -76,7 +76,7 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
     const { name, webhookSecret, overlap = defaultOverlap(body.triggers), ...settings } = body;
     requireRetention(body.retention, call.membership);
     requireLanding(body.policy, call.membership);
-    const definition = { policy: {}, ...settings, overlap };
+    const definition = { policy: {}, ...definedPart(settings), overlap };
     await checkDefinition(definition, definition, tenantId, this.#options);
     await checkCostLimit(definition, null, tenantId, this.#options);
     await checkHosts(definition, tenantId, this.#options);
@@ -119,7 +119,8 @@ export class AutomationsOperations implements rest.AutomationsOperations<Call> {
       requireRetention(body.retention, call.membership);
       checkPreconditions(preconditions, automation.version, "automation");
       rejectFixedFields(body, automation, { state: "Use the automation's endpoint /pause or /resume." });
-      const { name = automation.name, webhookSecret, ...given } = body;
+      const { name = automation.name, webhookSecret, ...fields } = body;
+      const given = definedPart(fields);
       const definition = merged(automation.definition, { policy: statedPolicy(automation.definition), ...without(given), ...given });
       await checkDefinition(definition, given, tenantId, this.#options);
       await checkCostLimit(definition, automation.definition, tenantId, this.#options);

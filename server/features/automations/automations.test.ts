@@ -19,6 +19,20 @@ test("a run is a turn of its owner in a session of its own, and ends with it", a
   expect((await acme.call<Automation>("GET", `${AUTOMATIONS}/${id}`)).body.lastRun).toEqual(ended);
 });
 
+test("the read-only fields of an automation that is sent back are not stored", async () => {
+  const acme = await AutomatedGateway.start();
+  const original = await acme.create({ triggers: [{ type: "webhook", scheme: "none" }] });
+  const secret = original.webhookUrl?.split("/").at(-1) ?? expect.fail("There is no URL.");
+  const copy = await acme.create(original);
+  expect(copy.id).not.toBe(original.id);
+  const changed = await acme.call<Automation>("PATCH", `${AUTOMATIONS}/${original.id}`, { ...original, triggers: [] });
+  expect([changed.status, changed.body.webhookUrl]).toEqual([200, undefined]);
+  for (const path of [AUTOMATIONS, "/api/v1/audit"]) {
+    const text = JSON.stringify((await acme.call("GET", path)).body);
+    expect([text.includes(copy.id), text.includes(secret)], path).toEqual([true, false]);
+  }
+});
+
 test("runs that overlap are skipped, queued or allowed", async () => {
   const acme = await AutomatedGateway.start();
   const { agents } = acme;
