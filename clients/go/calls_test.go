@@ -54,6 +54,14 @@ func TestRepeatedUploadKeepsItsKeyAndContent(t *testing.T) {
 	equal(t, last.Header, first.Header)
 }
 
+func TestConflictAfterLostResponseIsReported(t *testing.T) {
+	running, conflict := problem(409, `{"code":"CONFLICT","retryAfterMs":1}`), problem(409, `{"code":"CONFLICT"}`)
+	client, requests := scripted(t, drop, conflict, running, running, conflict, success(201, `{}`))
+	_, err := client.Sessions.Create(t.Context(), NewSession{})
+	equal(t, HasCode(err, ErrorCodeConflict), true)
+	equal(t, len(requests), 5)
+}
+
 func TestSilentDownloadFails(t *testing.T) {
 	client, _ := scripted(t, thenSilence(respond(200, "text/plain", "Hel")))
 	WithSilenceTimeout(time.Millisecond)(client)

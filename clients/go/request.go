@@ -61,6 +61,8 @@ type request struct {
 	untilFinal     bool
 	// mayHaveArrived is true once an attempt may have taken effect.
 	mayHaveArrived bool
+	// conflicts is the number of attempts that have failed with CONFLICT.
+	conflicts int
 	// isPatient is true for work that has begun, which waits for a gateway that is unreachable.
 	isPatient bool
 }

@@ -39,6 +39,9 @@ func (c *Client) retry(ctx context.Context, r *request, accept func(*http.Respon
 		}
 		failure = moreTelling(failure, err)
 		r.mayHaveArrived = r.mayHaveArrived || isUncertain(err)
+		if HasCode(err, ErrorCodeConflict) {
+			r.conflicts++
+		}
 		if !isWaiting && (r.isPatient || r.mode == modeJob && (r.mayHaveArrived || c.hasContact.Load())) {
 			giveUpAt, isWaiting = time.Now().Add(c.patience), true
 		}
@@ -110,6 +113,10 @@ func (r *request) isRepeatable() bool {
 	return r.method == http.MethodGet || r.mode != modePlain
 }
 
+// doubtedConflicts is the number of conflicts without a delay after which a request is repeated.
+// A gateway of 0.4.0 reports a running attempt in that way.
+const doubtedConflicts = 2
+
 // mayRepeat reports whether it is safe and useful to send a request again after a failure.
 func (r *request) mayRepeat(failure error) bool {
 	switch err := failure.(type) {
@@ -120,7 +127,8 @@ func (r *request) mayRepeat(failure error) bool {
 	case *APIError:
 		if err.Code == ErrorCodeConflict {
 			// An earlier attempt may still be in progress. Its response is available afterwards.
-			return r.mode == modeKeyed && r.mayHaveArrived || r.mode == modeJob && err.RetryAfterMs != nil && err.Turn == nil
+			isRunning := err.RetryAfterMs != nil || r.conflicts <= doubtedConflicts
+			return r.mode == modeKeyed && r.mayHaveArrived && isRunning || r.mode == modeJob && err.RetryAfterMs != nil && err.Turn == nil
 		}
 		// After other errors, a service behind the gateway may have applied the change, and the key is released.
 		isUnprocessed := err.Status == http.StatusTooManyRequests || err.Code == ErrorCodeShuttingDown || err.Code == ErrorCodeOwnerUnavailable

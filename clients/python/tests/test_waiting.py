@@ -75,3 +75,15 @@ async def test_a_call_waits_only_for_a_known_gateway(is_accepted: bool, patience
         with pytest.raises(RequestTimeoutError, match="idempotency key k") as raised:
             await call
     assert raised.value.session_id == ("s" if is_accepted else None)
+
+
+async def test_a_conflict_after_a_lost_response_is_reported_once_no_attempt_is_running() -> None:
+    problem = {"status": 409, "code": "CONFLICT", "detail": "It exists.", "instance": "r"}
+    running = {**problem, "retryAfterMs": 1}
+    headers = {"content-type": "application/problem+json"}
+    answers = [httpx.Response(504, html="Gateway Timeout")]
+    answers += [httpx.Response(409, json=body, headers=headers) for body in (problem, running, running, problem)]
+    async with httpx.AsyncClient(transport=httpx.MockTransport(lambda _: answers.pop(0))) as http:
+        with pytest.raises(RestError, match="It exists"):
+            await RestClient(URL, http=http, retry=Backoff(0.001, 0.001)).sessions.create()
+    assert answers == []

@@ -40,6 +40,8 @@ from .waiting_call import WaitingCall
 IDEMPOTENCY_KEY = "idempotency-key"
 REPEATABLE = frozenset({"GET", "HEAD"})
 """Methods without side effects."""
+DOUBTED_CONFLICTS = 2
+"""Number of conflicts without a delay after which a request is repeated. A gateway of 0.4.0 reports a running attempt in that way."""
 SLOWEST_UPLINK = 128 * 1024
 """Minimum upload speed assumed when waiting for a response, in bytes per second."""
 
@@ -145,6 +147,7 @@ class RestRequester:
         late = f"{request.name} was not answered within {self._timeout + wait:g} s."
         attempt = 0
         is_uncertain = False
+        conflicts = 0
         failure: Exception | None = None
         while True:
             # The time limit doubles with each attempt, as the gateway may be slow and the connection alive.
@@ -184,7 +187,9 @@ class RestRequester:
                 is_uncertain = is_uncertain or is_foreign
                 delay = max(rejection.retry_after or 0.0, backoff(attempt, self._limits, random.random()))
                 # The first attempt may still be in progress. Its response is available afterwards.
-                is_handled = is_uncertain and rejection.code == "CONFLICT"
+                is_conflict = is_uncertain and rejection.code == "CONFLICT"
+                conflicts += is_conflict
+                is_handled = is_conflict and (rejection.retry_after is not None or conflicts <= DOUBTED_CONFLICTS)
                 is_deferred = is_passing(rejection) and (
                     request.method in REPEATABLE or is_unprocessed(rejection) or (is_foreign and is_repeatable)
                 )

@@ -38,6 +38,8 @@ final class Call {
   Consumer<RequestProgress> onProgress;
   /** True once an attempt may have taken effect. */
   boolean mayHaveArrived;
+  /** Number of attempts that have failed with {@code CONFLICT}. */
+  int conflicts;
   /** True for work that has begun, which waits for a gateway that is unreachable. */
   boolean isPatient;
   boolean untilFinal;

@@ -9,6 +9,9 @@ import java.util.concurrent.TimeoutException;
 
 /** Decides which failures another attempt follows. */
 final class RetryRules {
+  /** Number of conflicts without a delay after which a request is repeated. A gateway of 0.4.0 reports a running attempt in that way. */
+  private static final int DOUBTED_CONFLICTS = 2;
+
   private RetryRules() {}
 
   /** Returns whether it is safe and useful to send a request again. */
@@ -35,6 +38,10 @@ final class RetryRules {
     return status == 429 || status >= 502;
   }
 
+  static boolean isConflict(DiminuendoException failure) {
+    return failure instanceof ApiException rejection && rejection.code().equals(ErrorCode.CONFLICT);
+  }
+
   static boolean isTimeout(DiminuendoException failure) {
     return failure.getCause() instanceof HttpTimeoutException || failure.getCause() instanceof TimeoutException;
   }
@@ -45,9 +52,11 @@ final class RetryRules {
   }
 
   private static boolean mayRepeatRejected(Call call, ApiException rejection) {
-    if (rejection.code().equals(ErrorCode.CONFLICT)) {
+    if (isConflict(rejection)) {
       // An earlier attempt may still be in progress. Its response is available afterwards.
-      return call.mode == Call.Mode.KEYED && call.mayHaveArrived || call.mode == Call.Mode.JOB && !rejection.retryAfter().isZero();
+      boolean hasDelay = !rejection.retryAfter().isZero();
+      boolean isRunning = hasDelay || call.conflicts <= DOUBTED_CONFLICTS;
+      return call.mode == Call.Mode.KEYED && call.mayHaveArrived && isRunning || call.mode == Call.Mode.JOB && hasDelay;
     }
     // After other errors, a service behind the gateway may have applied the change, and the key is released.
     boolean isUnprocessed = rejection.status() == 429

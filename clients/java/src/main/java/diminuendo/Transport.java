@@ -48,6 +48,7 @@ final class Transport {
       } catch (DiminuendoException error) {
         failure = RetryRules.moreTelling(failure, error);
         call.mayHaveArrived |= RetryRules.isUncertain(error);
+        call.conflicts += RetryRules.isConflict(error) ? 1 : 0;
         if (!isWaiting && (call.isPatient || call.mode == Call.Mode.JOB && (call.mayHaveArrived || hasContact))) {
           giveUpAt = Waiter.now() + options.patience();
           isWaiting = true;

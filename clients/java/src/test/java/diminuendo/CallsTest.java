@@ -11,6 +11,7 @@ import static org.junit.Assert.assertTrue;
 import diminuendo.model.ApiKeyPatch;
 import diminuendo.model.Fork;
 import diminuendo.model.JournalListParams;
+import diminuendo.model.NewSession;
 import diminuendo.model.TextDelta;
 import diminuendo.model.TurnRequest;
 import diminuendo.model.Unknown;
@@ -97,6 +98,15 @@ public class CallsTest {
     client.files().create(List.of(FileUpload.of("a", new byte[100_000])));
     assertNotNull(gateway.headers("Idempotency-Key").get(0));
     assertEquals(Map.copyOf(gateway.requests.get(0).getRequestHeaders()), Map.copyOf(gateway.requests.get(2).getRequestHeaders()));
+  }
+
+  @Test
+  public void conflictAfterLostResponseIsReported() {
+    var running = json(409, "{'code':'CONFLICT','retryAfterMs':1}");
+    var conflict = json(409, "{'code':'CONFLICT'}");
+    var client = gateway.replying(DROP, conflict, running, running, conflict, json(201, "{}")).build();
+    assertEquals("CONFLICT", assertThrows(ApiException.class, () -> client.sessions().create(NewSession.builder().build())).code());
+    assertEquals(5, gateway.requests.size());
   }
 
   @Test
