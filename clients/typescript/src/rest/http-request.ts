@@ -30,6 +30,7 @@ export function httpUrl(address: string): string {
 export function httpRequest(base: string, route: Route, input: object): HttpRequest {
   const { method, path, query = [], headers = {}, takesFiles, takesBytes } = route;
   const { body, ...parameters } = input as { readonly body?: unknown } & Readonly<Record<string, unknown>>;
+  rejectOtherSpellings(Object.keys(parameters), [...query, ...Object.keys(headers)]);
   const pathname = path.replace(/\{(\w+)\}/g, (_, name: string) => segment(name, parameters[name]));
   const search = new URLSearchParams();
   for (const name of query) {
@@ -65,6 +66,20 @@ function rejectFunctions(outputSchema: unknown): void {
     if (typeof this[name] !== "function") return value;
     throw new TypeError("outputSchema contains a function. Convert it to JSON Schema, for example with z.toJSONSchema.");
   });
+}
+
+/**
+ * Rejects a parameter such as `if_match`, which is not sent, so that the gateway cannot reject it. Other names pass, because TypeScript
+ * lets an object have more properties than its type.
+ *
+ * @throws TypeError
+ */
+function rejectOtherSpellings(given: readonly string[], known: readonly string[]): void {
+  const plain = (name: string) => name.replace(/[_-]/g, "").toLowerCase();
+  for (const name of given) {
+    const meant = known.includes(name) ? undefined : known.find((one) => plain(one) === plain(name));
+    if (meant !== undefined) throw new TypeError(`${name} is not a known parameter. Use ${meant}.`);
+  }
 }
 
 function isGiven(value: unknown): boolean {

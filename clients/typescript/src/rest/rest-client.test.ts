@@ -351,6 +351,15 @@ test.each([undefined, null])("parameters that are %s count as absent, so the cli
   expect(request.url).toBe("/api/v1/sessions");
 });
 
+test("a parameter in another spelling fails, instead of having no effect", async () => {
+  const { gateway, rest } = await given();
+  const update = rest.sessions.update({ sessionId: SESSION, body: {}, ...{ if_match: '"1"' } });
+  expect(String(await rejection(update))).toBe("TypeError: if_match is not a known parameter. Use ifMatch.");
+  const page = Promise.resolve(rest.sessions.list({ projectID: SESSION } as never));
+  expect(String(await rejection(page))).toContain("Use projectId.");
+  expect(gateway.unread).toEqual([]);
+});
+
 test("a deletion whose answer was lost waits for its first attempt, beyond the number of retries", async () => {
   const { gateway, rest } = await given({ maxRetries: 1 });
   const deleted = rest.sessions.delete({ sessionId: SESSION });
