@@ -123,101 +123,101 @@ const func_d00d3541ce50 = jsonBytes;
 
 const func_d0331ab67afa = normalizeTime;
 
-const pattern_028eeb1a57d4 = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$", "");
+const pattern_056f81440661 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$");
 
-const pattern_044b8fd3c9ea = new RegExp("^[^\\u0000-\\u0020\\u007f]+$", "");
+const pattern_0a49ff91cd0e = new RegExp("^[!-~]+$");
 
-const pattern_0ced3a1b20e4 = new RegExp("^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$", "");
+const pattern_0b426fb2f296 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$");
 
-const pattern_104c4714be7b = new RegExp("^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$", "");
+const pattern_0c384b868124 = new RegExp("^[ -~]*$");
 
-const pattern_12c2a0f575a2 = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*$", "");
+const pattern_1401a3e7c43e = new RegExp("^[0-9a-f]{40}$");
 
-const pattern_159b45b64a56 = new RegExp("^[^@\\s]+@[^@\\s]+$", "");
+const pattern_2cc762e757a6 = new RegExp("^[a-z0-9][a-z0-9._-]*$");
 
-const pattern_20e55bf89cec = new RegExp("^[0-9a-f]{12}$", "");
+const pattern_2d869bb73753 = new RegExp("^https?://\\S+$");
 
-const pattern_20f129b43095 = new RegExp("^[a-z0-9][a-z0-9._=-]*$", "");
+const pattern_33e7e49a4ba8 = new RegExp("^[0-9a-f]{12}$");
 
-const pattern_342b4fe6871c = new RegExp("^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$", "");
+const pattern_3e76c19b4089 = new RegExp("^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$");
 
-const pattern_40475d275a9e = new RegExp("^-?\\d{1,18}(\\.\\d{1,18})?$", "");
+const pattern_44b24c003954 = new RegExp("^[a-z][a-z0-9_.]{0,99}$");
 
-const pattern_40c48aa5523e = new RegExp("^[a-z0-9._-]*$", "");
+const pattern_4557c6f7301c = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$");
 
-const pattern_440d88e43a53 = new RegExp("^https?://\\S+$", "");
+const pattern_47499711b604 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*/(?!\\.\\.?$)[A-Za-z0-9._-]+$");
 
-const pattern_48c63f0ee138 = new RegExp("^[0-9a-f]{64}$", "");
+const pattern_49f64bfce65b = new RegExp("^([01]\\d|2[0-3]):[0-5]\\d$");
 
-const pattern_4f26b562e1dc = new RegExp("^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$", "");
+const pattern_4ba7c4dde302 = new RegExp("^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$");
 
-const pattern_55822da7eb5d = new RegExp("^https?://", "");
+const pattern_5787833d7c7c = new RegExp("^[^\\x00\\n]*$");
 
-const pattern_55c966bf99d2 = new RegExp("^[a-z0-9][a-z0-9._-]*$", "");
+const pattern_687decad65c9 = new RegExp("^[^\\s/]+(/[^\\s/]+)?$");
 
-const pattern_59327812f6a0 = new RegExp("^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$", "");
+const pattern_6b97c13b3d6d = new RegExp("^[^@\\s]+@[^@\\s]+$");
 
-const pattern_5e3890dd5198 = new RegExp("^(?!\\.\\.?$)[A-Za-z0-9._-]+$", "");
+const pattern_7048d6116204 = new RegExp("^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$");
 
-const pattern_64183f370c71 = new RegExp("^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$", "");
+const pattern_7fd537dcad87 = new RegExp("^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$");
 
-const pattern_668b8b9d00da = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*$", "");
+const pattern_8060aaa4331c = new RegExp("^https?://[^\\s?#]+$");
 
-const pattern_6ee73f3ba280 = new RegExp("^[^\\x00\\n]*$", "");
+const pattern_83e0a27f3ae0 = new RegExp("^[A-Za-z0-9._:@|+-]*$");
 
-const pattern_720510e26251 = new RegExp("^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?$", "");
+const pattern_86aef179bceb = new RegExp("^[A-Za-z0-9.]+$");
 
-const pattern_72b34283049e = new RegExp("^[^\\s/]+(/[^\\s/]+)?$", "");
+const pattern_885eed47a3d4 = new RegExp("^https?://[^\\s?#@]+$");
 
-const pattern_7bd7e70e028d = new RegExp("^[A-Za-z0-9._:@|+-]*$", "");
+const pattern_8aad5ce69ab7 = new RegExp("^[a-z0-9][a-z0-9._=-]*$");
 
-const pattern_857023d3b8b2 = new RegExp("^https?://[^\\s?#]+$", "");
+const pattern_8ab744787fec = new RegExp("^https?://[^\\s/?#@]+([/?][^\\s#]*)?$");
 
-const pattern_87d21931e526 = new RegExp("^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$", "");
+const pattern_95f1ff475fbc = new RegExp("^(\\*|[A-Za-z0-9._:/-]*)$");
 
-const pattern_8dfd7797613c = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$", "");
+const pattern_9a65581a910d = new RegExp("^https?://");
 
-const pattern_911af101081e = new RegExp("^/", "");
+const pattern_a354d9ad4da9 = new RegExp("^\\S(.*\\S)?$");
 
-const pattern_91ce55749a5f = new RegExp("^[A-Za-z0-9.]+$", "");
+const pattern_a6cc2ab1cf2f = new RegExp("^[a-z][a-z0-9._-]{0,63}$");
 
-const pattern_92b6f70f43e5 = new RegExp("^[a-z][a-z0-9._-]{0,63}$", "");
+const pattern_a72eaae34926 = new RegExp("^[^\\u0000-\\u0020\\u007f]+$");
 
-const pattern_9fda8c3c2bfb = new RegExp("^[A-Za-z0-9._:/-]*$", "");
+const pattern_a85a7a2707df = new RegExp("^https?://[^\\s/?#@]+(/[^\\s?#]*)?$");
 
-const pattern_aa2470f9749a = new RegExp("^[ -~]*$", "");
+const pattern_a9ecf3101f00 = new RegExp("^[a-z][a-z0-9_]{0,39}$");
 
-const pattern_b3e9b2cc5cbc = new RegExp("^[^,\\s\\x00-\\x1f]([^,\\x00-\\x1f]*[^,\\s\\x00-\\x1f])?$", "");
+const pattern_abf094b85c3e = new RegExp("^/");
 
-const pattern_b5605a02ddc2 = new RegExp("^[a-z_]{1,50}[.][a-z_]{1,49}$", "");
+const pattern_be135fba95f1 = new RegExp("^-?\\d{1,18}(\\.\\d{1,18})?$");
 
-const pattern_b58c01431745 = new RegExp("^[0-9a-f]{40}$", "");
+const pattern_bf830335d8bf = new RegExp("^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$");
 
-const pattern_bd26c00ea490 = new RegExp("^[!-~]+$", "");
+const pattern_c53adc2f12d8 = new RegExp("^[a-z][a-z0-9_-]*$");
 
-const pattern_bfd1006e16aa = new RegExp("^https?://[^\\s/?#@]+(/[^\\s?#]*)?$", "");
+const pattern_c55edb89f249 = new RegExp("^[0-9a-f]{64}$");
 
-const pattern_c54087a7d914 = new RegExp("^[A-Za-z0-9][A-Za-z0-9_-]*/(?!\\.\\.?$)[A-Za-z0-9._-]+$", "");
+const pattern_c618be416424 = new RegExp("^(body|headers)([.][A-Za-z0-9_-]+)+$");
 
-const pattern_c5c1af56de18 = new RegExp("^[!#-\\[\\]-~]+$", "");
+const pattern_c722d28f5dfe = new RegExp("^[A-Za-z0-9._:/-]*$");
 
-const pattern_cba65650d09a = new RegExp("^([01]\\d|2[0-3]):[0-5]\\d$", "");
+const pattern_c794f214068d = new RegExp("^[A-Za-z0-9_][A-Za-z0-9_.-]*$");
 
-const pattern_d4a6bca0d1ff = new RegExp("^[a-z][a-z0-9_]{0,39}$", "");
+const pattern_cbd14d94e8de = new RegExp("^[!#-\\[\\]-~]+$");
 
-const pattern_d861e1330525 = new RegExp("^https?://[^\\s?#@]+$", "");
+const pattern_cfff0627bab8 = new RegExp("^[^,\\s\\x00-\\x1f]([^,\\x00-\\x1f]*[^,\\s\\x00-\\x1f])?$");
 
-const pattern_dd9462c1ae0b = new RegExp("^(body|headers)([.][A-Za-z0-9_-]+)+$", "");
+const pattern_d19ac9e43a5d = new RegExp("^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$");
 
-const pattern_de4d23c11cb6 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$", "");
+const pattern_d5982f8a3cdc = new RegExp("^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$");
 
-const pattern_eaf2efaeafc8 = new RegExp("^[a-z][a-z0-9_.]{0,99}$", "");
+const pattern_d718591ce245 = new RegExp("^[a-z0-9._-]*$");
 
-const pattern_eb703d5bca57 = new RegExp("^\\S(.*\\S)?$", "");
+const pattern_e1f53a5e26a6 = new RegExp("^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?$");
 
-const pattern_ee94b894eeac = new RegExp("^https?://[^\\s/?#@]+([/?][^\\s#]*)?$", "");
+const pattern_f950d5ebe423 = new RegExp("^[A-Za-z_][A-Za-z0-9_]*$");
 
-const pattern_f350e79ccd63 = new RegExp("^[a-z][a-z0-9_-]*$", "");
+const pattern_ff2eb8677a2e = new RegExp("^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$");
 
 const schema_0345012993e9 = {"type":"string","enum":["own","new"]};
 
@@ -231,7 +231,11 @@ const schema_336ec9814ac7 = {"type":"string","enum":["public","private"]};
 
 const schema_363474f2183e = {"type":"object","properties":{"action":{"type":"string","enum":["start","continue","abort"],"default":"start"},"from":{"type":"string","enum":["base","folder","pushed"]},"method":{"$ref":"spec://protocol/#/$defs/UpdateMethod"},"skipHooks":{"type":"boolean"},"skipSigning":{"type":"boolean"}},"required":[]};
 
+const schema_374a78063643 = {"type":"object","required":["type"],"properties":{"type":{"enum":["schedule","interval","event","webhook"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/ScheduleTrigger"},{"$ref":"spec://protocol/#/$defs/IntervalTrigger"},{"$ref":"spec://protocol/#/$defs/EventTrigger"},{"$ref":"spec://protocol/#/$defs/WebhookTrigger"}]};
+
 const schema_389c56272dfc = {"type":"object","properties":{"whenBusy":{"type":"string","enum":["reject","queue","interrupt"]},"whenDisconnected":{"type":"string","enum":["continue","stop"]},"replacesMessageId":{"type":"string"},"confirmRewind":{"type":"boolean"}},"required":[]};
+
+const schema_3b104feb6af1 = {"type":"object","required":["type"],"properties":{"type":{"enum":["agent","approval"]}},"discriminator":{"propertyName":"type"},"oneOf":[{"$ref":"spec://protocol/#/$defs/AgentStep"},{"$ref":"spec://protocol/#/$defs/ApprovalStep"}]};
 
 const schema_3ee2a09774ee = {"type":"string","enum":["stdio","http","sse"]};
 
@@ -283,497 +287,6 @@ const schema_f7d30ee76013 = {"type":"string","enum":["merge","rebase"]};
 
 const schema_fe340a616086 = {"type":"string","enum":["tenant","private"]};
 
-function validate_plain_AgentStep(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((((data.type === undefined) && (missing0 = "type")) || ((data.name === undefined) && (missing0 = "name"))) || ((data.prompt === undefined) && (missing0 = "prompt"))){
-validate_plain_AgentStep.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.type !== undefined){
-let data0 = data.type;
-const _errs1 = errors;
-if(typeof data0 !== "string"){
-validate_plain_AgentStep.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if("agent" !== data0){
-validate_plain_AgentStep.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "agent"},message:"must be equal to constant"}];
-return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.name !== undefined){
-let data1 = data.name;
-const _errs3 = errors;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern_d4a6bca0d1ff.test(data1)){
-validate_plain_AgentStep.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
-return false;
-}
-}
-else {
-validate_plain_AgentStep.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.after !== undefined){
-const _errs6 = errors;
-if(!(validate_plain_EarlierSteps(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
-vErrors = vErrors === null ? validate_plain_EarlierSteps.errors : vErrors.concat(validate_plain_EarlierSteps.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.agentType !== undefined){
-let data3 = data.agentType;
-const _errs7 = errors;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(!pattern_55c966bf99d2.test(data3)){
-validate_plain_AgentStep.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
-if(data3.length > 64 && func_0044e423799d(data3) > 64){
-validate_plain_AgentStep.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
-return false;
-}
-else {
-if(data3.length < 1){
-validate_plain_AgentStep.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-else {
-validate_plain_AgentStep.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://plain/#/$defs/AgentType/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs7 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.prompt !== undefined){
-let data4 = data.prompt;
-const _errs10 = errors;
-const _errs11 = errors;
-if(errors === _errs11){
-if(typeof data4 === "string"){
-if(data4.length > 100000 && func_0044e423799d(data4) > 100000){
-validate_plain_AgentStep.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://plain/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
-return false;
-}
-else {
-if(data4.length < 1){
-validate_plain_AgentStep.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://plain/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate_plain_AgentStep.errors = [{instancePath:instancePath+"/prompt",schemaPath:"spec://plain/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.continues !== undefined){
-let data5 = data.continues;
-const _errs13 = errors;
-const _errs14 = errors;
-if(errors === _errs14){
-if(typeof data5 === "string"){
-if(!pattern_d4a6bca0d1ff.test(data5)){
-validate_plain_AgentStep.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
-return false;
-}
-}
-else {
-validate_plain_AgentStep.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs13 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.settings !== undefined){
-let data6 = data.settings;
-const _errs16 = errors;
-if(!(validate_plain_SettingValues(data6, {instancePath:instancePath+"/settings",parentData:data,parentDataProperty:"settings",rootData}))){
-vErrors = vErrors === null ? validate_plain_SettingValues.errors : vErrors.concat(validate_plain_SettingValues.errors);
-errors = vErrors.length;
-}
-else {
-if(func_d00d3541ce50(data6) > 32768){
-validate_plain_AgentStep.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
-return false;
-}
-}
-var valid0 = _errs16 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-}
-}
-}
-else {
-validate_plain_AgentStep.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate_plain_AgentStep.errors = vErrors;
-return errors === 0;
-}
-
-function validate_plain_ApprovalStep(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((((data.type === undefined) && (missing0 = "type")) || ((data.name === undefined) && (missing0 = "name"))) || ((data.question === undefined) && (missing0 = "question"))){
-validate_plain_ApprovalStep.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.type !== undefined){
-let data0 = data.type;
-const _errs1 = errors;
-if(typeof data0 !== "string"){
-validate_plain_ApprovalStep.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-if("approval" !== data0){
-validate_plain_ApprovalStep.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/const",keyword:"const",params:{allowedValue: "approval"},message:"must be equal to constant"}];
-return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.name !== undefined){
-let data1 = data.name;
-const _errs3 = errors;
-const _errs4 = errors;
-if(errors === _errs4){
-if(typeof data1 === "string"){
-if(!pattern_d4a6bca0d1ff.test(data1)){
-validate_plain_ApprovalStep.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
-return false;
-}
-}
-else {
-validate_plain_ApprovalStep.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.after !== undefined){
-const _errs6 = errors;
-if(!(validate_plain_EarlierSteps(data.after, {instancePath:instancePath+"/after",parentData:data,parentDataProperty:"after",rootData}))){
-vErrors = vErrors === null ? validate_plain_EarlierSteps.errors : vErrors.concat(validate_plain_EarlierSteps.errors);
-errors = vErrors.length;
-}
-var valid0 = _errs6 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.question !== undefined){
-let data3 = data.question;
-const _errs7 = errors;
-const _errs8 = errors;
-if(errors === _errs8){
-if(typeof data3 === "string"){
-if(data3.length > 100000 && func_0044e423799d(data3) > 100000){
-validate_plain_ApprovalStep.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://plain/#/$defs/PromptTemplate/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100000 characters"}];
-return false;
-}
-else {
-if(data3.length < 1){
-validate_plain_ApprovalStep.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://plain/#/$defs/PromptTemplate/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate_plain_ApprovalStep.errors = [{instancePath:instancePath+"/question",schemaPath:"spec://plain/#/$defs/PromptTemplate/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs7 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.withinHours !== undefined){
-let data4 = data.withinHours;
-const _errs10 = errors;
-if(!(((typeof data4 == "number") && (!(data4 % 1) && !isNaN(data4))) && (isFinite(data4)))){
-validate_plain_ApprovalStep.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-if(errors === _errs10){
-if((typeof data4 == "number") && (isFinite(data4))){
-if(data4 > 720 || isNaN(data4)){
-validate_plain_ApprovalStep.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/maximum",keyword:"maximum",params:{comparison: "<=", limit: 720},message:"must be <= 720"}];
-return false;
-}
-else {
-if(data4 < 1 || isNaN(data4)){
-validate_plain_ApprovalStep.errors = [{instancePath:instancePath+"/withinHours",schemaPath:"#/properties/withinHours/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-}
-}
-}
-}
-else {
-validate_plain_ApprovalStep.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate_plain_ApprovalStep.errors = vErrors;
-return errors === 0;
-}
-
-function validate_plain_EarlierSteps(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(Array.isArray(data)){
-if(data.length > 20){
-validate_plain_EarlierSteps.errors = [{instancePath,schemaPath:"#/maxItems",keyword:"maxItems",params:{limit: 20},message:"must NOT have more than 20 items"}];
-return false;
-}
-else {
-var valid0 = true;
-const len0 = data.length;
-for(let i0=0; i0<len0; i0++){
-let data0 = data[i0];
-const _errs1 = errors;
-const _errs2 = errors;
-if(errors === _errs2){
-if(typeof data0 === "string"){
-if(!pattern_d4a6bca0d1ff.test(data0)){
-validate_plain_EarlierSteps.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://plain/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
-return false;
-}
-}
-else {
-validate_plain_EarlierSteps.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://plain/#/$defs/StepName/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-if(!valid0){
-break;
-}
-}
-}
-}
-else {
-validate_plain_EarlierSteps.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "array"},message:"must be array"}];
-return false;
-}
-}
-validate_plain_EarlierSteps.errors = vErrors;
-return errors === 0;
-}
-
-function validate_plain_SettingValues(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.modeId !== undefined){
-let data0 = data.modeId;
-const _errs1 = errors;
-if(errors === _errs1){
-if(typeof data0 === "string"){
-if(data0.length > 256 && func_0044e423799d(data0) > 256){
-validate_plain_SettingValues.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
-return false;
-}
-else {
-if(data0.length < 1){
-validate_plain_SettingValues.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-else {
-validate_plain_SettingValues.errors = [{instancePath:instancePath+"/modeId",schemaPath:"#/properties/modeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.options !== undefined){
-let data1 = data.options;
-const _errs3 = errors;
-if(errors === _errs3){
-if(data1 && typeof data1 == "object" && !Array.isArray(data1)){
-for(const key0 in data1){
-let data2 = data1[key0];
-const _errs6 = errors;
-const _errs7 = errors;
-let valid2 = false;
-const _errs8 = errors;
-const _errs9 = errors;
-if(errors === _errs9){
-if(typeof data2 === "string"){
-if(data2.length > 4096 && func_0044e423799d(data2) > 4096){
-const err0 = {instancePath:instancePath+"/options/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://plain/#/$defs/OptionValue/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"};
-if(vErrors === null){
-vErrors = [err0];
-}
-else {
-vErrors.push(err0);
-}
-errors++;
-}
-}
-else {
-const err1 = {instancePath:instancePath+"/options/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://plain/#/$defs/OptionValue/type",keyword:"type",params:{type: "string"},message:"must be string"};
-if(vErrors === null){
-vErrors = [err1];
-}
-else {
-vErrors.push(err1);
-}
-errors++;
-}
-}
-var _valid0 = _errs8 === errors;
-valid2 = valid2 || _valid0;
-if(!valid2){
-const _errs11 = errors;
-if(typeof data2 !== "boolean"){
-const err2 = {instancePath:instancePath+"/options/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/properties/options/additionalProperties/anyOf/1/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
-if(vErrors === null){
-vErrors = [err2];
-}
-else {
-vErrors.push(err2);
-}
-errors++;
-}
-var _valid0 = _errs11 === errors;
-valid2 = valid2 || _valid0;
-}
-if(!valid2){
-const err3 = {instancePath:instancePath+"/options/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/properties/options/additionalProperties/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
-if(vErrors === null){
-vErrors = [err3];
-}
-else {
-vErrors.push(err3);
-}
-errors++;
-validate_plain_SettingValues.errors = vErrors;
-return false;
-}
-else {
-errors = _errs7;
-if(vErrors !== null){
-if(_errs7){
-vErrors.length = _errs7;
-}
-else {
-vErrors = null;
-}
-}
-}
-var valid1 = _errs6 === errors;
-if(!valid1){
-break;
-}
-}
-}
-else {
-validate_plain_SettingValues.errors = [{instancePath:instancePath+"/options",schemaPath:"#/properties/options/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-var valid0 = _errs3 === errors;
-}
-else {
-var valid0 = true;
-}
-}
-}
-else {
-validate_plain_SettingValues.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate_plain_SettingValues.errors = vErrors;
-return errors === 0;
-}
-
 function validate_type_AcceptedVersions(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -792,8 +305,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_48c63f0ee138.test(data0)){
-validate_type_AcceptedVersions.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{64}$"},message:"must match pattern \""+"^[0-9a-f]{64}$"+"\""}];
+if(!pattern_c55edb89f249.test(data0)){
+validate_type_AcceptedVersions.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{64}$\""}];
 return false;
 }
 }
@@ -835,8 +348,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_cba65650d09a.test(data0)){
-validate_type_ActiveHours.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
+if(!pattern_49f64bfce65b.test(data0)){
+validate_type_ActiveHours.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{},message:"must match pattern \"^([01]\\d|2[0-3]):[0-5]\\d$\""}];
 return false;
 }
 }
@@ -857,8 +370,8 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_cba65650d09a.test(data1)){
-validate_type_ActiveHours.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
+if(!pattern_49f64bfce65b.test(data1)){
+validate_type_ActiveHours.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{},message:"must match pattern \"^([01]\\d|2[0-3]):[0-5]\\d$\""}];
 return false;
 }
 }
@@ -926,13 +439,13 @@ const _errs12 = errors;
 const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
-if(!pattern_4f26b562e1dc.test(data4)){
-validate_type_ActiveHours.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"+"\""}];
+if(data4.length > 64 && func_0044e423799d(data4) > 64){
+validate_type_ActiveHours.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data4.length > 64 && func_0044e423799d(data4) > 64){
-validate_type_ActiveHours.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+if(!pattern_d5982f8a3cdc.test(data4)){
+validate_type_ActiveHours.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$\""}];
 return false;
 }
 }
@@ -1121,8 +634,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_40475d275a9e.test(data0)){
-validate_type_AgentPricing.errors = [{instancePath:instancePath+"/reserve",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{pattern: "^-?\\d{1,18}(\\.\\d{1,18})?$"},message:"must match pattern \""+"^-?\\d{1,18}(\\.\\d{1,18})?$"+"\""}];
+if(!pattern_be135fba95f1.test(data0)){
+validate_type_AgentPricing.errors = [{instancePath:instancePath+"/reserve",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
 }
@@ -1142,8 +655,8 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_40475d275a9e.test(data1)){
-validate_type_AgentPricing.errors = [{instancePath:instancePath+"/turn",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{pattern: "^-?\\d{1,18}(\\.\\d{1,18})?$"},message:"must match pattern \""+"^-?\\d{1,18}(\\.\\d{1,18})?$"+"\""}];
+if(!pattern_be135fba95f1.test(data1)){
+validate_type_AgentPricing.errors = [{instancePath:instancePath+"/turn",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
 }
@@ -1159,8 +672,8 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
-if(!pattern_40475d275a9e.test(data2)){
-validate_type_AgentPricing.errors = [{instancePath:instancePath+"/inputTokens",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{pattern: "^-?\\d{1,18}(\\.\\d{1,18})?$"},message:"must match pattern \""+"^-?\\d{1,18}(\\.\\d{1,18})?$"+"\""}];
+if(!pattern_be135fba95f1.test(data2)){
+validate_type_AgentPricing.errors = [{instancePath:instancePath+"/inputTokens",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
 }
@@ -1177,8 +690,8 @@ const _errs10 = errors;
 const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data3 === "string"){
-if(!pattern_40475d275a9e.test(data3)){
-validate_type_AgentPricing.errors = [{instancePath:instancePath+"/cachedInputTokens",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{pattern: "^-?\\d{1,18}(\\.\\d{1,18})?$"},message:"must match pattern \""+"^-?\\d{1,18}(\\.\\d{1,18})?$"+"\""}];
+if(!pattern_be135fba95f1.test(data3)){
+validate_type_AgentPricing.errors = [{instancePath:instancePath+"/cachedInputTokens",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
 }
@@ -1199,8 +712,8 @@ const _errs13 = errors;
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data4 === "string"){
-if(!pattern_40475d275a9e.test(data4)){
-validate_type_AgentPricing.errors = [{instancePath:instancePath+"/cacheWriteTokens",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{pattern: "^-?\\d{1,18}(\\.\\d{1,18})?$"},message:"must match pattern \""+"^-?\\d{1,18}(\\.\\d{1,18})?$"+"\""}];
+if(!pattern_be135fba95f1.test(data4)){
+validate_type_AgentPricing.errors = [{instancePath:instancePath+"/cacheWriteTokens",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
 }
@@ -1220,8 +733,8 @@ const _errs16 = errors;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data5 === "string"){
-if(!pattern_40475d275a9e.test(data5)){
-validate_type_AgentPricing.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{pattern: "^-?\\d{1,18}(\\.\\d{1,18})?$"},message:"must match pattern \""+"^-?\\d{1,18}(\\.\\d{1,18})?$"+"\""}];
+if(!pattern_be135fba95f1.test(data5)){
+validate_type_AgentPricing.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
 }
@@ -1271,8 +784,8 @@ const _errs26 = errors;
 const _errs27 = errors;
 if(errors === _errs27){
 if(typeof data9 === "string"){
-if(!pattern_40475d275a9e.test(data9)){
-validate_type_AgentPricing.errors = [{instancePath:instancePath+"/cost/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{pattern: "^-?\\d{1,18}(\\.\\d{1,18})?$"},message:"must match pattern \""+"^-?\\d{1,18}(\\.\\d{1,18})?$"+"\""}];
+if(!pattern_be135fba95f1.test(data9)){
+validate_type_AgentPricing.errors = [{instancePath:instancePath+"/cost/" + key1.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
 }
@@ -1304,8 +817,8 @@ const _errs29 = errors;
 const _errs30 = errors;
 if(errors === _errs30){
 if(typeof data10 === "string"){
-if(!pattern_40475d275a9e.test(data10)){
-validate_type_AgentPricing.errors = [{instancePath:instancePath+"/unreported",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{pattern: "^-?\\d{1,18}(\\.\\d{1,18})?$"},message:"must match pattern \""+"^-?\\d{1,18}(\\.\\d{1,18})?$"+"\""}];
+if(!pattern_be135fba95f1.test(data10)){
+validate_type_AgentPricing.errors = [{instancePath:instancePath+"/unreported",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
 }
@@ -1372,8 +885,8 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern_d4a6bca0d1ff.test(data1)){
-validate_type_AgentStep.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+if(!pattern_a9ecf3101f00.test(data1)){
+validate_type_AgentStep.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9_]{0,39}$\""}];
 return false;
 }
 }
@@ -1406,11 +919,6 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern_55c966bf99d2.test(data3)){
-validate_type_AgentStep.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data3.length > 64 && func_0044e423799d(data3) > 64){
 validate_type_AgentStep.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -1418,6 +926,11 @@ return false;
 else {
 if(data3.length < 1){
 validate_type_AgentStep.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data3)){
+validate_type_AgentStep.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -1468,8 +981,8 @@ const _errs13 = errors;
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data5 === "string"){
-if(!pattern_d4a6bca0d1ff.test(data5)){
-validate_type_AgentStep.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+if(!pattern_a9ecf3101f00.test(data5)){
+validate_type_AgentStep.errors = [{instancePath:instancePath+"/continues",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9_]{0,39}$\""}];
 return false;
 }
 }
@@ -1492,7 +1005,7 @@ vErrors = vErrors === null ? validate_type_SettingValues.errors : vErrors.concat
 errors = vErrors.length;
 }
 else {
-if(func_d00d3541ce50(data6) > 32768){
+if((typeof data6 !== "string" || data6.length > 5461) && func_d00d3541ce50(data6) > 32768){
 validate_type_AgentStep.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
@@ -1556,8 +1069,8 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern_d4a6bca0d1ff.test(data1)){
-validate_type_ApprovalStep.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+if(!pattern_a9ecf3101f00.test(data1)){
+validate_type_ApprovalStep.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9_]{0,39}$\""}];
 return false;
 }
 }
@@ -1713,11 +1226,6 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_55c966bf99d2.test(data0)){
-validate_type_AutoReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 64 && func_0044e423799d(data0) > 64){
 validate_type_AutoReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -1725,6 +1233,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_type_AutoReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data0)){
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -1774,8 +1287,8 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern_104c4714be7b.test(data2)){
-validate_type_AutoReview.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern_ff2eb8677a2e.test(data2)){
+validate_type_AutoReview.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$\""}];
 return false;
 }
 }
@@ -1867,8 +1380,8 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern_104c4714be7b.test(data2)){
-validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern_ff2eb8677a2e.test(data2)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$\""}];
 return false;
 }
 }
@@ -1916,11 +1429,6 @@ const _errs11 = errors;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
-if(!pattern_55c966bf99d2.test(data4)){
-validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data4.length > 64 && func_0044e423799d(data4) > 64){
 validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -1928,6 +1436,11 @@ return false;
 else {
 if(data4.length < 1){
 validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data4)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -2040,13 +1553,13 @@ const _errs27 = errors;
 const _errs28 = errors;
 if(errors === _errs28){
 if(typeof data11 === "string"){
-if(!pattern_72b34283049e.test(data11)){
-validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i1,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{pattern: "^[^\\s/]+(/[^\\s/]+)?$"},message:"must match pattern \""+"^[^\\s/]+(/[^\\s/]+)?$"+"\""}];
+if(data11.length > 255 && func_0044e423799d(data11) > 255){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i1,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data11.length > 255 && func_0044e423799d(data11) > 255){
-validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i1,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+if(!pattern_687decad65c9.test(data11)){
+validate_type_AutomationLanding.errors = [{instancePath:instancePath+"/bots/" + i1,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^\\s/]+(/[^\\s/]+)?$\""}];
 return false;
 }
 }
@@ -2205,8 +1718,8 @@ func_223810ecdb56(data0, data, "repositoryId");
 }
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_64183f370c71.test(data0)){
-validate_type_AutomationReview.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data0)){
+validate_type_AutomationReview.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -2230,138 +1743,57 @@ return errors === 0;
 function validate_type_AutomationStep(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
-const _errs0 = errors;
-let valid0 = true;
-const _errs1 = errors;
-if(!(validate_plain_AgentStep(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_plain_AgentStep.errors : vErrors.concat(validate_plain_AgentStep.errors);
-errors = vErrors.length;
-}
-var _valid0 = _errs1 === errors;
-errors = _errs0;
-if(vErrors !== null){
-if(_errs0){
-vErrors.length = _errs0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.type === undefined) && (missing0 = "type")){
+validate_type_AutomationStep.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
 }
 else {
-vErrors = null;
-}
-}
-let ifClause0;
-if(_valid0){
+if(data.type !== undefined){
+let data0 = data.type;
 const _errs2 = errors;
+if(!((data0 === "agent") || (data0 === "approval"))){
+validate_type_AutomationStep.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_3b104feb6af1.properties.type.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const tag0 = data.type;
+if(typeof tag0 == "string"){
+if(tag0 === "agent"){
 if(!(validate_type_AgentStep(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_AgentStep.errors : vErrors.concat(validate_type_AgentStep.errors);
 errors = vErrors.length;
 }
-var _valid0 = _errs2 === errors;
-valid0 = _valid0;
-ifClause0 = "then";
 }
-else {
-const _errs3 = errors;
-const _errs4 = errors;
-let valid1 = true;
-const _errs5 = errors;
-if(!(validate_plain_ApprovalStep(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_plain_ApprovalStep.errors : vErrors.concat(validate_plain_ApprovalStep.errors);
-errors = vErrors.length;
-}
-var _valid1 = _errs5 === errors;
-errors = _errs4;
-if(vErrors !== null){
-if(_errs4){
-vErrors.length = _errs4;
-}
-else {
-vErrors = null;
-}
-}
-let ifClause1;
-if(_valid1){
-const _errs6 = errors;
+else if(tag0 === "approval"){
 if(!(validate_type_ApprovalStep(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_ApprovalStep.errors : vErrors.concat(validate_type_ApprovalStep.errors);
 errors = vErrors.length;
 }
-var _valid1 = _errs6 === errors;
-valid1 = _valid1;
-ifClause1 = "then";
 }
 else {
-const _errs7 = errors;
-const _errs8 = errors;
-let valid2 = false;
-const _errs9 = errors;
-if(!(validate_plain_AgentStep(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_plain_AgentStep.errors : vErrors.concat(validate_plain_AgentStep.errors);
-errors = vErrors.length;
-}
-var _valid2 = _errs9 === errors;
-valid2 = valid2 || _valid2;
-if(!valid2){
-const _errs10 = errors;
-if(!(validate_plain_ApprovalStep(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate_plain_ApprovalStep.errors : vErrors.concat(validate_plain_ApprovalStep.errors);
-errors = vErrors.length;
-}
-var _valid2 = _errs10 === errors;
-valid2 = valid2 || _valid2;
-}
-if(!valid2){
-const err0 = {instancePath,schemaPath:"#/else/else/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
-if(vErrors === null){
-vErrors = [err0];
-}
-else {
-vErrors.push(err0);
-}
-errors++;
-validate_type_AutomationStep.errors = vErrors;
+validate_type_AutomationStep.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "mapping", tag: "type", tagValue: tag0},message:"value of tag \"type\" must be in oneOf"}];
 return false;
 }
-else {
-errors = _errs8;
-if(vErrors !== null){
-if(_errs8){
-vErrors.length = _errs8;
 }
 else {
-vErrors = null;
-}
-}
-}
-var _valid1 = _errs7 === errors;
-valid1 = _valid1;
-ifClause1 = "else";
-}
-if(!valid1){
-const err1 = {instancePath,schemaPath:"#/else/if",keyword:"if",params:{failingKeyword: ifClause1},message:"must match \""+ifClause1+"\" schema"};
-if(vErrors === null){
-vErrors = [err1];
-}
-else {
-vErrors.push(err1);
-}
-errors++;
-validate_type_AutomationStep.errors = vErrors;
+validate_type_AutomationStep.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "tag", tag: "type", tagValue: tag0},message:"tag \"type\" must be string"}];
 return false;
 }
-var _valid0 = _errs3 === errors;
-valid0 = _valid0;
-ifClause0 = "else";
 }
-if(!valid0){
-const err2 = {instancePath,schemaPath:"#/if",keyword:"if",params:{failingKeyword: ifClause0},message:"must match \""+ifClause0+"\" schema"};
-if(vErrors === null){
-vErrors = [err2];
+}
 }
 else {
-vErrors.push(err2);
-}
-errors++;
-validate_type_AutomationStep.errors = vErrors;
+validate_type_AutomationStep.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
+}
 }
 validate_type_AutomationStep.errors = vErrors;
 return errors === 0;
@@ -2410,63 +1842,68 @@ return errors === 0;
 function validate_type_AutomationTrigger(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
-const _errs0 = errors;
-let valid0 = false;
-const _errs1 = errors;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.type === undefined) && (missing0 = "type")){
+validate_type_AutomationTrigger.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs2 = errors;
+if(!((((data0 === "schedule") || (data0 === "interval")) || (data0 === "event")) || (data0 === "webhook"))){
+validate_type_AutomationTrigger.errors = [{instancePath:instancePath+"/type",schemaPath:"#/properties/type/enum",keyword:"enum",params:{allowedValues: schema_374a78063643.properties.type.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs2 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+const tag0 = data.type;
+if(typeof tag0 == "string"){
+if(tag0 === "schedule"){
 if(!(validate_type_ScheduleTrigger(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_ScheduleTrigger.errors : vErrors.concat(validate_type_ScheduleTrigger.errors);
 errors = vErrors.length;
 }
-var _valid0 = _errs1 === errors;
-valid0 = valid0 || _valid0;
-if(!valid0){
-const _errs2 = errors;
+}
+else if(tag0 === "interval"){
 if(!(validate_type_IntervalTrigger(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_IntervalTrigger.errors : vErrors.concat(validate_type_IntervalTrigger.errors);
 errors = vErrors.length;
 }
-var _valid0 = _errs2 === errors;
-valid0 = valid0 || _valid0;
-if(!valid0){
-const _errs3 = errors;
+}
+else if(tag0 === "event"){
 if(!(validate_type_EventTrigger(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_EventTrigger.errors : vErrors.concat(validate_type_EventTrigger.errors);
 errors = vErrors.length;
 }
-var _valid0 = _errs3 === errors;
-valid0 = valid0 || _valid0;
-if(!valid0){
-const _errs4 = errors;
+}
+else if(tag0 === "webhook"){
 if(!(validate_type_WebhookTrigger(data, {instancePath,parentData,parentDataProperty,rootData}))){
 vErrors = vErrors === null ? validate_type_WebhookTrigger.errors : vErrors.concat(validate_type_WebhookTrigger.errors);
 errors = vErrors.length;
 }
-var _valid0 = _errs4 === errors;
-valid0 = valid0 || _valid0;
-}
-}
-}
-if(!valid0){
-const err0 = {instancePath,schemaPath:"#/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
-if(vErrors === null){
-vErrors = [err0];
 }
 else {
-vErrors.push(err0);
-}
-errors++;
-validate_type_AutomationTrigger.errors = vErrors;
+validate_type_AutomationTrigger.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "mapping", tag: "type", tagValue: tag0},message:"value of tag \"type\" must be in oneOf"}];
 return false;
 }
-else {
-errors = _errs0;
-if(vErrors !== null){
-if(_errs0){
-vErrors.length = _errs0;
 }
 else {
-vErrors = null;
+validate_type_AutomationTrigger.errors = [{instancePath,schemaPath:"#/discriminator",keyword:"discriminator",params:{error: "tag", tag: "type", tagValue: tag0},message:"tag \"type\" must be string"}];
+return false;
 }
+}
+}
+}
+else {
+validate_type_AutomationTrigger.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
 }
 }
 validate_type_AutomationTrigger.errors = vErrors;
@@ -2575,8 +2012,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_d4a6bca0d1ff.test(data0)){
-validate_type_EarlierSteps.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_]{0,39}$"},message:"must match pattern \""+"^[a-z][a-z0-9_]{0,39}$"+"\""}];
+if(!pattern_a9ecf3101f00.test(data0)){
+validate_type_EarlierSteps.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/StepName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9_]{0,39}$\""}];
 return false;
 }
 }
@@ -2624,8 +2061,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_eaf2efaeafc8.test(data0)){
-validate_type_EntryTypePrefixes.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_.]{0,99}$"},message:"must match pattern \""+"^[a-z][a-z0-9_.]{0,99}$"+"\""}];
+if(!pattern_44b24c003954.test(data0)){
+validate_type_EntryTypePrefixes.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9_.]{0,99}$\""}];
 return false;
 }
 }
@@ -2702,8 +2139,8 @@ const _errs5 = errors;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern_eaf2efaeafc8.test(data2)){
-validate_type_EventTrigger.errors = [{instancePath:instancePath+"/types/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_.]{0,99}$"},message:"must match pattern \""+"^[a-z][a-z0-9_.]{0,99}$"+"\""}];
+if(!pattern_44b24c003954.test(data2)){
+validate_type_EventTrigger.errors = [{instancePath:instancePath+"/types/" + i0,schemaPath:"spec://protocol/#/$defs/EntryTypePrefix/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9_.]{0,99}$\""}];
 return false;
 }
 }
@@ -2816,8 +2253,8 @@ func_223810ecdb56(data2, data, "fileId");
 }
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern_64183f370c71.test(data2)){
-validate_type_FileAttachment.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data2)){
+validate_type_FileAttachment.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -2917,8 +2354,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_92b6f70f43e5.test(data0)){
-validate_type_Flag.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/FlagName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[a-z][a-z0-9._-]{0,63}$"+"\""}];
+if(!pattern_a6cc2ab1cf2f.test(data0)){
+validate_type_Flag.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/FlagName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9._-]{0,63}$\""}];
 return false;
 }
 }
@@ -2999,8 +2436,8 @@ const _errs10 = errors;
 const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data4 === "string"){
-if(!pattern_8dfd7797613c.test(data4)){
-validate_type_Flag.errors = [{instancePath:instancePath+"/onFor/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
+if(!pattern_d19ac9e43a5d.test(data4)){
+validate_type_Flag.errors = [{instancePath:instancePath+"/onFor/" + i0,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$\""}];
 return false;
 }
 }
@@ -3045,8 +2482,8 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data6 === "string"){
-if(!pattern_8dfd7797613c.test(data6)){
-validate_type_Flag.errors = [{instancePath:instancePath+"/offFor/" + i1,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
+if(!pattern_d19ac9e43a5d.test(data6)){
+validate_type_Flag.errors = [{instancePath:instancePath+"/offFor/" + i1,schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$\""}];
 return false;
 }
 }
@@ -3132,11 +2569,6 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern_b3e9b2cc5cbc.test(data2)){
-validate_type_GithubResults.errors = [{instancePath:instancePath+"/labels/" + i0,schemaPath:"spec://protocol/#/$defs/GithubLabel/pattern",keyword:"pattern",params:{pattern: "^[^,\\s\\x00-\\x1f]([^,\\x00-\\x1f]*[^,\\s\\x00-\\x1f])?$"},message:"must match pattern \""+"^[^,\\s\\x00-\\x1f]([^,\\x00-\\x1f]*[^,\\s\\x00-\\x1f])?$"+"\""}];
-return false;
-}
-else {
 if(data2.length > 50 && func_0044e423799d(data2) > 50){
 validate_type_GithubResults.errors = [{instancePath:instancePath+"/labels/" + i0,schemaPath:"spec://protocol/#/$defs/GithubLabel/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 50 characters"}];
 return false;
@@ -3144,6 +2576,11 @@ return false;
 else {
 if(data2.length < 1){
 validate_type_GithubResults.errors = [{instancePath:instancePath+"/labels/" + i0,schemaPath:"spec://protocol/#/$defs/GithubLabel/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_cfff0627bab8.test(data2)){
+validate_type_GithubResults.errors = [{instancePath:instancePath+"/labels/" + i0,schemaPath:"spec://protocol/#/$defs/GithubLabel/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^,\\s\\x00-\\x1f]([^,\\x00-\\x1f]*[^,\\s\\x00-\\x1f])?$\""}];
 return false;
 }
 }
@@ -3178,13 +2615,13 @@ let data3 = data.repository;
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
-if(!pattern_c54087a7d914.test(data3)){
-validate_type_GithubResults.errors = [{instancePath:instancePath+"/repository",schemaPath:"#/properties/repository/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*/(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*/(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
+if(data3.length > 201 && func_0044e423799d(data3) > 201){
+validate_type_GithubResults.errors = [{instancePath:instancePath+"/repository",schemaPath:"#/properties/repository/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 201 characters"}];
 return false;
 }
 else {
-if(data3.length > 201 && func_0044e423799d(data3) > 201){
-validate_type_GithubResults.errors = [{instancePath:instancePath+"/repository",schemaPath:"#/properties/repository/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 201 characters"}];
+if(!pattern_47499711b604.test(data3)){
+validate_type_GithubResults.errors = [{instancePath:instancePath+"/repository",schemaPath:"#/properties/repository/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*/(?!\\.\\.?$)[A-Za-z0-9._-]+$\""}];
 return false;
 }
 }
@@ -3278,11 +2715,6 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern_f350e79ccd63.test(data1)){
-validate_type_GroupRole.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
-return false;
-}
-else {
 if(data1.length > 64 && func_0044e423799d(data1) > 64){
 validate_type_GroupRole.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -3290,6 +2722,11 @@ return false;
 else {
 if(data1.length < 1){
 validate_type_GroupRole.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_c53adc2f12d8.test(data1)){
+validate_type_GroupRole.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9_-]*$\""}];
 return false;
 }
 }
@@ -3500,8 +2937,8 @@ const _errs5 = errors;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data2 === "string"){
-if(!pattern_0ced3a1b20e4.test(data2)){
-validate_type_InlineAttachment.errors = [{instancePath:instancePath+"/data",schemaPath:"spec://protocol/#/$defs/Base64/pattern",keyword:"pattern",params:{pattern: "^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"},message:"must match pattern \""+"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$"+"\""}];
+if(!pattern_7fd537dcad87.test(data2)){
+validate_type_InlineAttachment.errors = [{instancePath:instancePath+"/data",schemaPath:"spec://protocol/#/$defs/Base64/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?:[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/])*(?:[A-Za-z0-9+/][A-Za-z0-9+/]==|[A-Za-z0-9+/][A-Za-z0-9+/][A-Za-z0-9+/]=)?$\""}];
 return false;
 }
 }
@@ -4015,11 +3452,6 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_55c966bf99d2.test(data0)){
-validate_type_NewAttempt.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 64 && func_0044e423799d(data0) > 64){
 validate_type_NewAttempt.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -4027,6 +3459,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_type_NewAttempt.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data0)){
+validate_type_NewAttempt.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -4051,7 +3488,7 @@ vErrors = vErrors === null ? validate_type_SettingValues.errors : vErrors.concat
 errors = vErrors.length;
 }
 else {
-if(func_d00d3541ce50(data1) > 32768){
+if((typeof data1 !== "string" || data1.length > 5461) && func_d00d3541ce50(data1) > 32768){
 validate_type_NewAttempt.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
@@ -4647,8 +4084,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_cba65650d09a.test(data0)){
-validate_type_QuietHours.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
+if(!pattern_49f64bfce65b.test(data0)){
+validate_type_QuietHours.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{},message:"must match pattern \"^([01]\\d|2[0-3]):[0-5]\\d$\""}];
 return false;
 }
 }
@@ -4669,8 +4106,8 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_cba65650d09a.test(data1)){
-validate_type_QuietHours.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{pattern: "^([01]\\d|2[0-3]):[0-5]\\d$"},message:"must match pattern \""+"^([01]\\d|2[0-3]):[0-5]\\d$"+"\""}];
+if(!pattern_49f64bfce65b.test(data1)){
+validate_type_QuietHours.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/TimeOfDay/pattern",keyword:"pattern",params:{},message:"must match pattern \"^([01]\\d|2[0-3]):[0-5]\\d$\""}];
 return false;
 }
 }
@@ -4721,11 +4158,6 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_668b8b9d00da.test(data0)){
-validate_type_RepositoryReference.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 100 && func_0044e423799d(data0) > 100){
 validate_type_RepositoryReference.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
@@ -4733,6 +4165,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_type_RepositoryReference.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_4557c6f7301c.test(data0)){
+validate_type_RepositoryReference.errors = [{instancePath:instancePath+"/owner",schemaPath:"spec://protocol/#/$defs/RepositoryOwner/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
 }
@@ -4755,11 +4192,6 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_5e3890dd5198.test(data1)){
-validate_type_RepositoryReference.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{pattern: "^(?!\\.\\.?$)[A-Za-z0-9._-]+$"},message:"must match pattern \""+"^(?!\\.\\.?$)[A-Za-z0-9._-]+$"+"\""}];
-return false;
-}
-else {
 if(data1.length > 100 && func_0044e423799d(data1) > 100){
 validate_type_RepositoryReference.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
@@ -4767,6 +4199,11 @@ return false;
 else {
 if(data1.length < 1){
 validate_type_RepositoryReference.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_0b426fb2f296.test(data1)){
+validate_type_RepositoryReference.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RepositoryName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!\\.\\.?$)[A-Za-z0-9._-]+$\""}];
 return false;
 }
 }
@@ -4789,11 +4226,6 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
-if(!pattern_59327812f6a0.test(data2)){
-validate_type_RepositoryReference.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
-return false;
-}
-else {
 if(data2.length > 250 && func_0044e423799d(data2) > 250){
 validate_type_RepositoryReference.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
@@ -4801,6 +4233,11 @@ return false;
 else {
 if(data2.length < 1){
 validate_type_RepositoryReference.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_4ba7c4dde302.test(data2)){
+validate_type_RepositoryReference.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
 }
@@ -4917,11 +4354,6 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_55c966bf99d2.test(data0)){
-validate_type_RoomAgent.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 64 && func_0044e423799d(data0) > 64){
 validate_type_RoomAgent.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -4929,6 +4361,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_type_RoomAgent.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data0)){
+validate_type_RoomAgent.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -4968,11 +4405,6 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern_028eeb1a57d4.test(data2)){
-validate_type_RoomAgent.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
-return false;
-}
-else {
 if(data2.length > 64 && func_0044e423799d(data2) > 64){
 validate_type_RoomAgent.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -4980,6 +4412,11 @@ return false;
 else {
 if(data2.length < 1){
 validate_type_RoomAgent.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_95f1ff475fbc.test(data2)){
+validate_type_RoomAgent.errors = [{instancePath:instancePath+"/events/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
 return false;
 }
 }
@@ -5015,11 +4452,6 @@ const _errs9 = errors;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data3 === "string"){
-if(!pattern_9fda8c3c2bfb.test(data3)){
-validate_type_RoomAgent.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:/-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:/-]*$"+"\""}];
-return false;
-}
-else {
 if(data3.length > 64 && func_0044e423799d(data3) > 64){
 validate_type_RoomAgent.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -5027,6 +4459,11 @@ return false;
 else {
 if(data3.length < 1){
 validate_type_RoomAgent.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_c722d28f5dfe.test(data3)){
+validate_type_RoomAgent.errors = [{instancePath:instancePath+"/answerEvent",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9._:/-]*$\""}];
 return false;
 }
 }
@@ -5141,11 +4578,6 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_028eeb1a57d4.test(data0)){
-validate_type_RoomEventDefinition.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 64 && func_0044e423799d(data0) > 64){
 validate_type_RoomEventDefinition.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -5153,6 +4585,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_type_RoomEventDefinition.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_95f1ff475fbc.test(data0)){
+validate_type_RoomEventDefinition.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
 return false;
 }
 }
@@ -5194,7 +4631,7 @@ if(valid0){
 if(data.schema !== undefined){
 let data2 = data.schema;
 const _errs7 = errors;
-if(func_d00d3541ce50(data2) > 16384){
+if((typeof data2 !== "string" || data2.length > 2730) && func_d00d3541ce50(data2) > 16384){
 validate_type_RoomEventDefinition.errors = [{instancePath:instancePath+"/schema",schemaPath:"#/properties/schema/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -5366,11 +4803,6 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_40c48aa5523e.test(data0)){
-validate_type_RoomGrant.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 64 && func_0044e423799d(data0) > 64){
 validate_type_RoomGrant.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -5378,6 +4810,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_type_RoomGrant.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_d718591ce245.test(data0)){
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/roomId",schemaPath:"spec://protocol/#/$defs/RoomId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -5412,11 +4849,6 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern_028eeb1a57d4.test(data2)){
-validate_type_RoomGrant.errors = [{instancePath:instancePath+"/send/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
-return false;
-}
-else {
 if(data2.length > 64 && func_0044e423799d(data2) > 64){
 validate_type_RoomGrant.errors = [{instancePath:instancePath+"/send/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -5424,6 +4856,11 @@ return false;
 else {
 if(data2.length < 1){
 validate_type_RoomGrant.errors = [{instancePath:instancePath+"/send/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_95f1ff475fbc.test(data2)){
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/send/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
 return false;
 }
 }
@@ -5470,11 +4907,6 @@ const _errs11 = errors;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
-if(!pattern_028eeb1a57d4.test(data4)){
-validate_type_RoomGrant.errors = [{instancePath:instancePath+"/receive/" + i1,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
-return false;
-}
-else {
 if(data4.length > 64 && func_0044e423799d(data4) > 64){
 validate_type_RoomGrant.errors = [{instancePath:instancePath+"/receive/" + i1,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -5482,6 +4914,11 @@ return false;
 else {
 if(data4.length < 1){
 validate_type_RoomGrant.errors = [{instancePath:instancePath+"/receive/" + i1,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_95f1ff475fbc.test(data4)){
+validate_type_RoomGrant.errors = [{instancePath:instancePath+"/receive/" + i1,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
 return false;
 }
 }
@@ -5603,11 +5040,6 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_028eeb1a57d4.test(data0)){
-validate_type_RoomSubscriptions.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{pattern: "^(\\*|[A-Za-z0-9._:/-]*)$"},message:"must match pattern \""+"^(\\*|[A-Za-z0-9._:/-]*)$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 64 && func_0044e423799d(data0) > 64){
 validate_type_RoomSubscriptions.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -5615,6 +5047,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_type_RoomSubscriptions.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_95f1ff475fbc.test(data0)){
+validate_type_RoomSubscriptions.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/RoomEventFilter/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(\\*|[A-Za-z0-9._:/-]*)$\""}];
 return false;
 }
 }
@@ -5703,13 +5140,13 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern_4f26b562e1dc.test(data2)){
-validate_type_ScheduleTrigger.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"+"\""}];
+if(data2.length > 64 && func_0044e423799d(data2) > 64){
+validate_type_ScheduleTrigger.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data2.length > 64 && func_0044e423799d(data2) > 64){
-validate_type_ScheduleTrigger.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+if(!pattern_d5982f8a3cdc.test(data2)){
+validate_type_ScheduleTrigger.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$\""}];
 return false;
 }
 }
@@ -5895,8 +5332,8 @@ func_223810ecdb56(data0, data, "repositoryId");
 }
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_64183f370c71.test(data0)){
-validate_type_SourceReference.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data0)){
+validate_type_SourceReference.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -5917,11 +5354,6 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_59327812f6a0.test(data1)){
-validate_type_SourceReference.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
-return false;
-}
-else {
 if(data1.length > 250 && func_0044e423799d(data1) > 250){
 validate_type_SourceReference.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
@@ -5929,6 +5361,11 @@ return false;
 else {
 if(data1.length < 1){
 validate_type_SourceReference.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_4ba7c4dde302.test(data1)){
+validate_type_SourceReference.errors = [{instancePath:instancePath+"/ref",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
 }
@@ -5995,8 +5432,8 @@ const _errs12 = errors;
 const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data2 === "string"){
-if(!pattern_440d88e43a53.test(data2)){
-const err3 = {instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestPage/pattern",keyword:"pattern",params:{pattern: "^https?://\\S+$"},message:"must match pattern \""+"^https?://\\S+$"+"\""};
+if(data2.length > 2000 && func_0044e423799d(data2) > 2000){
+const err3 = {instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestPage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"};
 if(vErrors === null){
 vErrors = [err3];
 }
@@ -6006,8 +5443,8 @@ vErrors.push(err3);
 errors++;
 }
 else {
-if(data2.length > 2000 && func_0044e423799d(data2) > 2000){
-const err4 = {instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestPage/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"};
+if(!pattern_2d869bb73753.test(data2)){
+const err4 = {instancePath:instancePath+"/pullRequest",schemaPath:"spec://protocol/#/$defs/PullRequestPage/pattern",keyword:"pattern",params:{},message:"must match pattern \"^https?://\\S+$\""};
 if(vErrors === null){
 vErrors = [err4];
 }
@@ -6105,8 +5542,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_104c4714be7b.test(data0)){
-validate_type_SpendingLimit.errors = [{instancePath:instancePath+"/soft",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern_ff2eb8677a2e.test(data0)){
+validate_type_SpendingLimit.errors = [{instancePath:instancePath+"/soft",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$\""}];
 return false;
 }
 }
@@ -6127,8 +5564,8 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_104c4714be7b.test(data1)){
-validate_type_SpendingLimit.errors = [{instancePath:instancePath+"/hard",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern_ff2eb8677a2e.test(data1)){
+validate_type_SpendingLimit.errors = [{instancePath:instancePath+"/hard",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$\""}];
 return false;
 }
 }
@@ -6258,8 +5695,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_40475d275a9e.test(data0)){
-validate_type_TokenPricing.errors = [{instancePath:instancePath+"/inputTokens",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{pattern: "^-?\\d{1,18}(\\.\\d{1,18})?$"},message:"must match pattern \""+"^-?\\d{1,18}(\\.\\d{1,18})?$"+"\""}];
+if(!pattern_be135fba95f1.test(data0)){
+validate_type_TokenPricing.errors = [{instancePath:instancePath+"/inputTokens",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
 }
@@ -6276,8 +5713,8 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_40475d275a9e.test(data1)){
-validate_type_TokenPricing.errors = [{instancePath:instancePath+"/cachedInputTokens",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{pattern: "^-?\\d{1,18}(\\.\\d{1,18})?$"},message:"must match pattern \""+"^-?\\d{1,18}(\\.\\d{1,18})?$"+"\""}];
+if(!pattern_be135fba95f1.test(data1)){
+validate_type_TokenPricing.errors = [{instancePath:instancePath+"/cachedInputTokens",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
 }
@@ -6298,8 +5735,8 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
-if(!pattern_40475d275a9e.test(data2)){
-validate_type_TokenPricing.errors = [{instancePath:instancePath+"/cacheWriteTokens",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{pattern: "^-?\\d{1,18}(\\.\\d{1,18})?$"},message:"must match pattern \""+"^-?\\d{1,18}(\\.\\d{1,18})?$"+"\""}];
+if(!pattern_be135fba95f1.test(data2)){
+validate_type_TokenPricing.errors = [{instancePath:instancePath+"/cacheWriteTokens",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
 }
@@ -6319,8 +5756,8 @@ const _errs10 = errors;
 const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data3 === "string"){
-if(!pattern_40475d275a9e.test(data3)){
-validate_type_TokenPricing.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{pattern: "^-?\\d{1,18}(\\.\\d{1,18})?$"},message:"must match pattern \""+"^-?\\d{1,18}(\\.\\d{1,18})?$"+"\""}];
+if(!pattern_be135fba95f1.test(data3)){
+validate_type_TokenPricing.errors = [{instancePath:instancePath+"/outputTokens",schemaPath:"spec://protocol/#/$defs/Decimal/pattern",keyword:"pattern",params:{},message:"must match pattern \"^-?\\d{1,18}(\\.\\d{1,18})?$\""}];
 return false;
 }
 }
@@ -6361,13 +5798,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_044b8fd3c9ea.test(data0)){
-validate_type_UnneededFilters.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/GitFilterName/pattern",keyword:"pattern",params:{pattern: "^[^\\u0000-\\u0020\\u007f]+$"},message:"must match pattern \""+"^[^\\u0000-\\u0020\\u007f]+$"+"\""}];
+if(data0.length > 100 && func_0044e423799d(data0) > 100){
+validate_type_UnneededFilters.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/GitFilterName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
 }
 else {
-if(data0.length > 100 && func_0044e423799d(data0) > 100){
-validate_type_UnneededFilters.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/GitFilterName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
+if(!pattern_a72eaae34926.test(data0)){
+validate_type_UnneededFilters.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/GitFilterName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^\\u0000-\\u0020\\u007f]+$\""}];
 return false;
 }
 }
@@ -6437,8 +5874,8 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern_104c4714be7b.test(data1)){
-validate_type_VisitorBudget.errors = [{instancePath:instancePath+"/maxCostPerDay",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern_ff2eb8677a2e.test(data1)){
+validate_type_VisitorBudget.errors = [{instancePath:instancePath+"/maxCostPerDay",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$\""}];
 return false;
 }
 }
@@ -6480,13 +5917,13 @@ let data0 = data.field;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
-if(!pattern_dd9462c1ae0b.test(data0)){
-validate_type_WebhookCondition.errors = [{instancePath:instancePath+"/field",schemaPath:"#/properties/field/pattern",keyword:"pattern",params:{pattern: "^(body|headers)([.][A-Za-z0-9_-]+)+$"},message:"must match pattern \""+"^(body|headers)([.][A-Za-z0-9_-]+)+$"+"\""}];
+if(data0.length > 200 && func_0044e423799d(data0) > 200){
+validate_type_WebhookCondition.errors = [{instancePath:instancePath+"/field",schemaPath:"#/properties/field/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
 }
 else {
-if(data0.length > 200 && func_0044e423799d(data0) > 200){
-validate_type_WebhookCondition.errors = [{instancePath:instancePath+"/field",schemaPath:"#/properties/field/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
+if(!pattern_c618be416424.test(data0)){
+validate_type_WebhookCondition.errors = [{instancePath:instancePath+"/field",schemaPath:"#/properties/field/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(body|headers)([.][A-Za-z0-9_-]+)+$\""}];
 return false;
 }
 }
@@ -6676,13 +6113,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_20f129b43095.test(data0)){
-validate_type_WorkerLabels.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/WorkerLabel/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._=-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._=-]*$"+"\""}];
+if(data0.length > 63 && func_0044e423799d(data0) > 63){
+validate_type_WorkerLabels.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/WorkerLabel/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 63 characters"}];
 return false;
 }
 else {
-if(data0.length > 63 && func_0044e423799d(data0) > 63){
-validate_type_WorkerLabels.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/WorkerLabel/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 63 characters"}];
+if(!pattern_8aad5ce69ab7.test(data0)){
+validate_type_WorkerLabels.errors = [{instancePath:instancePath+"/" + i0,schemaPath:"spec://protocol/#/$defs/WorkerLabel/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._=-]*$\""}];
 return false;
 }
 }
@@ -7390,13 +6827,13 @@ let data0 = data.version;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_720510e26251.test(data0)){
-validate_whole_AgentProgramVersion.errors = [{instancePath:instancePath+"/version",schemaPath:"spec://protocol/#/$defs/ProgramVersion/pattern",keyword:"pattern",params:{pattern: "^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?$"},message:"must match pattern \""+"^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?$"+"\""}];
+if(data0.length > 64 && func_0044e423799d(data0) > 64){
+validate_whole_AgentProgramVersion.errors = [{instancePath:instancePath+"/version",schemaPath:"spec://protocol/#/$defs/ProgramVersion/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data0.length > 64 && func_0044e423799d(data0) > 64){
-validate_whole_AgentProgramVersion.errors = [{instancePath:instancePath+"/version",schemaPath:"spec://protocol/#/$defs/ProgramVersion/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+if(!pattern_e1f53a5e26a6.test(data0)){
+validate_whole_AgentProgramVersion.errors = [{instancePath:instancePath+"/version",schemaPath:"spec://protocol/#/$defs/ProgramVersion/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?$\""}];
 return false;
 }
 }
@@ -7582,11 +7019,6 @@ let data0 = data.code;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
-if(!pattern_bd26c00ea490.test(data0)){
-validate_whole_AgentSignInCode.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/pattern",keyword:"pattern",params:{pattern: "^[!-~]+$"},message:"must match pattern \""+"^[!-~]+$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 4096 && func_0044e423799d(data0) > 4096){
 validate_whole_AgentSignInCode.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 4096 characters"}];
 return false;
@@ -7594,6 +7026,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_whole_AgentSignInCode.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_0a49ff91cd0e.test(data0)){
+validate_whole_AgentSignInCode.errors = [{instancePath:instancePath+"/code",schemaPath:"#/properties/code/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[!-~]+$\""}];
 return false;
 }
 }
@@ -7633,11 +7070,6 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_55c966bf99d2.test(data0)){
-validate_whole_AgentSignInRequest.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 64 && func_0044e423799d(data0) > 64){
 validate_whole_AgentSignInRequest.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -7645,6 +7077,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_whole_AgentSignInRequest.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data0)){
+validate_whole_AgentSignInRequest.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -7797,11 +7234,6 @@ const _errs11 = errors;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
-if(!pattern_342b4fe6871c.test(data4)){
-validate_whole_ApiKeyPatch.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/pattern",keyword:"pattern",params:{pattern: "^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"},message:"must match pattern \""+"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"+"\""}];
-return false;
-}
-else {
 if(data4.length > 64 && func_0044e423799d(data4) > 64){
 validate_whole_ApiKeyPatch.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -7809,6 +7241,11 @@ return false;
 else {
 if(data4.length < 4 && func_0044e423799d(data4) < 2){
 validate_whole_ApiKeyPatch.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 2 characters"}];
+return false;
+}
+else {
+if(!pattern_bf830335d8bf.test(data4)){
+validate_whole_ApiKeyPatch.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$\""}];
 return false;
 }
 }
@@ -7983,8 +7420,8 @@ func_223810ecdb56(data0, data, "sessionId");
 }
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_64183f370c71.test(data0)){
-validate_whole_AttemptReference.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data0)){
+validate_whole_AttemptReference.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -8047,8 +7484,8 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data1 === "string"){
-if(!pattern_55c966bf99d2.test(data1)){
-const err0 = {instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""};
+if(data1.length > 64 && func_0044e423799d(data1) > 64){
+const err0 = {instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"};
 if(vErrors === null){
 vErrors = [err0];
 }
@@ -8058,8 +7495,8 @@ vErrors.push(err0);
 errors++;
 }
 else {
-if(data1.length > 64 && func_0044e423799d(data1) > 64){
-const err1 = {instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"};
+if(data1.length < 1){
+const err1 = {instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err1];
 }
@@ -8069,8 +7506,8 @@ vErrors.push(err1);
 errors++;
 }
 else {
-if(data1.length < 1){
-const err2 = {instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
+if(!pattern_2cc762e757a6.test(data1)){
+const err2 = {instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""};
 if(vErrors === null){
 vErrors = [err2];
 }
@@ -8151,8 +7588,8 @@ func_223810ecdb56(data2, data, "projectId");
 }
 if(errors === _errs14){
 if(typeof data2 === "string"){
-if(!pattern_64183f370c71.test(data2)){
-const err6 = {instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""};
+if(!pattern_7048d6116204.test(data2)){
+const err6 = {instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""};
 if(vErrors === null){
 vErrors = [err6];
 }
@@ -8308,7 +7745,7 @@ else {
 vErrors = null;
 }
 }
-if(func_d00d3541ce50(data5) > 32768){
+if((typeof data5 !== "string" || data5.length > 5461) && func_d00d3541ce50(data5) > 32768){
 validate_whole_AutomationPatch.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
@@ -8575,8 +8012,8 @@ const _errs51 = errors;
 const _errs52 = errors;
 if(errors === _errs52){
 if(typeof data12 === "string"){
-if(!pattern_104c4714be7b.test(data12)){
-const err22 = {instancePath:instancePath+"/maxCostPerDay",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""};
+if(!pattern_ff2eb8677a2e.test(data12)){
+const err22 = {instancePath:instancePath+"/maxCostPerDay",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$\""};
 if(vErrors === null){
 vErrors = [err22];
 }
@@ -8899,8 +8336,8 @@ const _errs85 = errors;
 const _errs86 = errors;
 if(errors === _errs86){
 if(typeof data20 === "string"){
-if(!pattern_104c4714be7b.test(data20)){
-const err32 = {instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""};
+if(!pattern_ff2eb8677a2e.test(data20)){
+const err32 = {instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$\""};
 if(vErrors === null){
 vErrors = [err32];
 }
@@ -9012,11 +8449,6 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_59327812f6a0.test(data0)){
-validate_whole_BranchName.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 250 && func_0044e423799d(data0) > 250){
 validate_whole_BranchName.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
@@ -9024,6 +8456,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_whole_BranchName.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_4ba7c4dde302.test(data0)){
+validate_whole_BranchName.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
 }
@@ -9238,8 +8675,8 @@ func_223810ecdb56(data0, data, "sessionId");
 }
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_64183f370c71.test(data0)){
-validate_whole_ComparisonEstimateRequest.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data0)){
+validate_whole_ComparisonEstimateRequest.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -9263,8 +8700,8 @@ func_223810ecdb56(data1, data, "repositoryId");
 }
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_64183f370c71.test(data1)){
-validate_whole_ComparisonEstimateRequest.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data1)){
+validate_whole_ComparisonEstimateRequest.errors = [{instancePath:instancePath+"/repositoryId",schemaPath:"spec://protocol/#/$defs/RepositoryId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -9288,8 +8725,8 @@ func_223810ecdb56(data2, data, "projectId");
 }
 if(errors === _errs8){
 if(typeof data2 === "string"){
-if(!pattern_64183f370c71.test(data2)){
-validate_whole_ComparisonEstimateRequest.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data2)){
+validate_whole_ComparisonEstimateRequest.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -9499,11 +8936,6 @@ let data6 = data.groupsScope;
 const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data6 === "string"){
-if(!pattern_c5c1af56de18.test(data6)){
-validate_whole_DirectoryRules.errors = [{instancePath:instancePath+"/groupsScope",schemaPath:"#/properties/groupsScope/pattern",keyword:"pattern",params:{pattern: "^[!#-\\[\\]-~]+$"},message:"must match pattern \""+"^[!#-\\[\\]-~]+$"+"\""}];
-return false;
-}
-else {
 if(data6.length > 256 && func_0044e423799d(data6) > 256){
 validate_whole_DirectoryRules.errors = [{instancePath:instancePath+"/groupsScope",schemaPath:"#/properties/groupsScope/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 256 characters"}];
 return false;
@@ -9511,6 +8943,11 @@ return false;
 else {
 if(data6.length < 1){
 validate_whole_DirectoryRules.errors = [{instancePath:instancePath+"/groupsScope",schemaPath:"#/properties/groupsScope/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_cbd14d94e8de.test(data6)){
+validate_whole_DirectoryRules.errors = [{instancePath:instancePath+"/groupsScope",schemaPath:"#/properties/groupsScope/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[!#-\\[\\]-~]+$\""}];
 return false;
 }
 }
@@ -9598,8 +9035,8 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern_20e55bf89cec.test(data1)){
-validate_whole_FeedbackSelection.errors = [{instancePath:instancePath+"/ids/" + i0,schemaPath:"spec://protocol/#/$defs/FeedbackId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{12}$"},message:"must match pattern \""+"^[0-9a-f]{12}$"+"\""}];
+if(!pattern_33e7e49a4ba8.test(data1)){
+validate_whole_FeedbackSelection.errors = [{instancePath:instancePath+"/ids/" + i0,schemaPath:"spec://protocol/#/$defs/FeedbackId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{12}$\""}];
 return false;
 }
 }
@@ -9915,11 +9352,6 @@ const _errs6 = errors;
 const _errs7 = errors;
 if(errors === _errs7){
 if(typeof data2 === "string"){
-if(!pattern_55c966bf99d2.test(data2)){
-validate_whole_Fork.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data2.length > 64 && func_0044e423799d(data2) > 64){
 validate_whole_Fork.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -9927,6 +9359,11 @@ return false;
 else {
 if(data2.length < 1){
 validate_whole_Fork.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data2)){
+validate_whole_Fork.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -9951,7 +9388,7 @@ vErrors = vErrors === null ? validate_type_SettingValues.errors : vErrors.concat
 errors = vErrors.length;
 }
 else {
-if(func_d00d3541ce50(data3) > 32768){
+if((typeof data3 !== "string" || data3.length > 5461) && func_d00d3541ce50(data3) > 32768){
 validate_whole_Fork.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
@@ -9992,11 +9429,6 @@ const _errs13 = errors;
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data6 === "string"){
-if(!pattern_668b8b9d00da.test(data6)){
-validate_whole_Fork.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
-return false;
-}
-else {
 if(data6.length > 64 && func_0044e423799d(data6) > 64){
 validate_whole_Fork.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -10004,6 +9436,11 @@ return false;
 else {
 if(data6.length < 1){
 validate_whole_Fork.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_4557c6f7301c.test(data6)){
+validate_whole_Fork.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
 }
@@ -10150,8 +9587,8 @@ let data0 = data.type;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_b5605a02ddc2.test(data0)){
-validate_whole_JobRetry.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/pattern",keyword:"pattern",params:{pattern: "^[a-z_]{1,50}[.][a-z_]{1,49}$"},message:"must match pattern \""+"^[a-z_]{1,50}[.][a-z_]{1,49}$"+"\""}];
+if(!pattern_056f81440661.test(data0)){
+validate_whole_JobRetry.errors = [{instancePath:instancePath+"/type",schemaPath:"spec://protocol/#/$defs/JobType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z_]{1,50}[.][a-z_]{1,49}$\""}];
 return false;
 }
 }
@@ -10182,8 +9619,8 @@ let data0 = data.tree;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_b58c01431745.test(data0)){
-validate_whole_LandingApproval.errors = [{instancePath:instancePath+"/tree",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+if(!pattern_1401a3e7c43e.test(data0)){
+validate_whole_LandingApproval.errors = [{instancePath:instancePath+"/tree",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
 }
@@ -10257,11 +9694,6 @@ let data0 = data.reviewer;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_55c966bf99d2.test(data0)){
-validate_whole_LandingReview.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 64 && func_0044e423799d(data0) > 64){
 validate_whole_LandingReview.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -10269,6 +9701,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_whole_LandingReview.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data0)){
+validate_whole_LandingReview.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -10324,11 +9761,6 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern_55c966bf99d2.test(data1)){
-validate_whole_LimitChoice.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data1.length > 64 && func_0044e423799d(data1) > 64){
 validate_whole_LimitChoice.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -10336,6 +9768,11 @@ return false;
 else {
 if(data1.length < 1){
 validate_whole_LimitChoice.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data1)){
+validate_whole_LimitChoice.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -10821,11 +10258,6 @@ let data0 = data.role;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_f350e79ccd63.test(data0)){
-validate_whole_MemberPatch.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 64 && func_0044e423799d(data0) > 64){
 validate_whole_MemberPatch.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -10833,6 +10265,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_whole_MemberPatch.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_c53adc2f12d8.test(data0)){
+validate_whole_MemberPatch.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9_-]*$\""}];
 return false;
 }
 }
@@ -10888,13 +10325,13 @@ let data1 = data.url;
 const _errs3 = errors;
 if(errors === _errs3){
 if(typeof data1 === "string"){
-if(!pattern_bfd1006e16aa.test(data1)){
-validate_whole_ModelListRequest.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},message:"must match pattern \""+"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"+"\""}];
+if(data1.length > 2000 && func_0044e423799d(data1) > 2000){
+validate_whole_ModelListRequest.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
-if(data1.length > 2000 && func_0044e423799d(data1) > 2000){
-validate_whole_ModelListRequest.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+if(!pattern_a85a7a2707df.test(data1)){
+validate_whole_ModelListRequest.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/pattern",keyword:"pattern",params:{},message:"must match pattern \"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$\""}];
 return false;
 }
 }
@@ -10943,11 +10380,6 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data3 === "string"){
-if(!pattern_de4d23c11cb6.test(data3)){
-validate_whole_ModelListRequest.errors = [{instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
-return false;
-}
-else {
 if(data3.length > 100 && func_0044e423799d(data3) > 100){
 validate_whole_ModelListRequest.errors = [{instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
@@ -10955,6 +10387,11 @@ return false;
 else {
 if(data3.length < 1){
 validate_whole_ModelListRequest.errors = [{instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_f950d5ebe423.test(data3)){
+validate_whole_ModelListRequest.errors = [{instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
 }
@@ -11011,13 +10448,13 @@ let data1 = data.url;
 const _errs3 = errors;
 if(errors === _errs3){
 if(typeof data1 === "string"){
-if(!pattern_bfd1006e16aa.test(data1)){
-validate_whole_NewAgent.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"},message:"must match pattern \""+"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$"+"\""}];
+if(data1.length > 2000 && func_0044e423799d(data1) > 2000){
+validate_whole_NewAgent.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
-if(data1.length > 2000 && func_0044e423799d(data1) > 2000){
-validate_whole_NewAgent.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+if(!pattern_a85a7a2707df.test(data1)){
+validate_whole_NewAgent.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/pattern",keyword:"pattern",params:{},message:"must match pattern \"^https?://[^\\s/?#@]+(/[^\\s?#]*)?$\""}];
 return false;
 }
 }
@@ -11201,11 +10638,6 @@ const _errs20 = errors;
 const _errs21 = errors;
 if(errors === _errs21){
 if(typeof data9 === "string"){
-if(!pattern_de4d23c11cb6.test(data9)){
-validate_whole_NewAgent.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
-return false;
-}
-else {
 if(data9.length > 100 && func_0044e423799d(data9) > 100){
 validate_whole_NewAgent.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
@@ -11213,6 +10645,11 @@ return false;
 else {
 if(data9.length < 1){
 validate_whole_NewAgent.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_f950d5ebe423.test(data9)){
+validate_whole_NewAgent.errors = [{instancePath:instancePath+"/apiKey",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
 }
@@ -11240,11 +10677,6 @@ const _errs26 = errors;
 const _errs27 = errors;
 if(errors === _errs27){
 if(typeof data11 === "string"){
-if(!pattern_de4d23c11cb6.test(data11)){
-validate_whole_NewAgent.errors = [{instancePath:instancePath+"/secretHeaders/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
-return false;
-}
-else {
 if(data11.length > 100 && func_0044e423799d(data11) > 100){
 validate_whole_NewAgent.errors = [{instancePath:instancePath+"/secretHeaders/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
@@ -11252,6 +10684,11 @@ return false;
 else {
 if(data11.length < 1){
 validate_whole_NewAgent.errors = [{instancePath:instancePath+"/secretHeaders/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_f950d5ebe423.test(data11)){
+validate_whole_NewAgent.errors = [{instancePath:instancePath+"/secretHeaders/" + key0.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
 }
@@ -11518,11 +10955,6 @@ const _errs54 = errors;
 const _errs55 = errors;
 if(errors === _errs55){
 if(typeof data23 === "string"){
-if(!pattern_de4d23c11cb6.test(data23)){
-validate_whole_NewAgent.errors = [{instancePath:instancePath+"/credentials/" + i3,schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
-return false;
-}
-else {
 if(data23.length > 100 && func_0044e423799d(data23) > 100){
 validate_whole_NewAgent.errors = [{instancePath:instancePath+"/credentials/" + i3,schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
@@ -11530,6 +10962,11 @@ return false;
 else {
 if(data23.length < 1){
 validate_whole_NewAgent.errors = [{instancePath:instancePath+"/credentials/" + i3,schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_f950d5ebe423.test(data23)){
+validate_whole_NewAgent.errors = [{instancePath:instancePath+"/credentials/" + i3,schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
 }
@@ -11983,11 +11420,6 @@ const _errs11 = errors;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
-if(!pattern_342b4fe6871c.test(data4)){
-validate_whole_NewApiKey.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/pattern",keyword:"pattern",params:{pattern: "^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"},message:"must match pattern \""+"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$"+"\""}];
-return false;
-}
-else {
 if(data4.length > 64 && func_0044e423799d(data4) > 64){
 validate_whole_NewApiKey.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -11995,6 +11427,11 @@ return false;
 else {
 if(data4.length < 4 && func_0044e423799d(data4) < 2){
 validate_whole_NewApiKey.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 2 characters"}];
+return false;
+}
+else {
+if(!pattern_bf830335d8bf.test(data4)){
+validate_whole_NewApiKey.errors = [{instancePath:instancePath+"/allowedAddresses/" + i1,schemaPath:"spec://protocol/#/$defs/AddressRange/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9A-Fa-f.:]+(/[0-9]{1,3})?$\""}];
 return false;
 }
 }
@@ -12119,11 +11556,6 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_55c966bf99d2.test(data1)){
-validate_whole_NewAutomation.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data1.length > 64 && func_0044e423799d(data1) > 64){
 validate_whole_NewAutomation.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -12131,6 +11563,11 @@ return false;
 else {
 if(data1.length < 1){
 validate_whole_NewAutomation.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data1)){
+validate_whole_NewAutomation.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -12156,8 +11593,8 @@ func_223810ecdb56(data2, data, "projectId");
 }
 if(errors === _errs8){
 if(typeof data2 === "string"){
-if(!pattern_64183f370c71.test(data2)){
-validate_whole_NewAutomation.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data2)){
+validate_whole_NewAutomation.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -12220,7 +11657,7 @@ vErrors = vErrors === null ? validate_type_SettingValues.errors : vErrors.concat
 errors = vErrors.length;
 }
 else {
-if(func_d00d3541ce50(data5) > 32768){
+if((typeof data5 !== "string" || data5.length > 5461) && func_d00d3541ce50(data5) > 32768){
 validate_whole_NewAutomation.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
@@ -12369,8 +11806,8 @@ const _errs32 = errors;
 const _errs33 = errors;
 if(errors === _errs33){
 if(typeof data13 === "string"){
-if(!pattern_104c4714be7b.test(data13)){
-validate_whole_NewAutomation.errors = [{instancePath:instancePath+"/maxCostPerDay",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern_ff2eb8677a2e.test(data13)){
+validate_whole_NewAutomation.errors = [{instancePath:instancePath+"/maxCostPerDay",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$\""}];
 return false;
 }
 }
@@ -12474,8 +11911,8 @@ const _errs47 = errors;
 const _errs48 = errors;
 if(errors === _errs48){
 if(typeof data20 === "string"){
-if(!pattern_104c4714be7b.test(data20)){
-validate_whole_NewAutomation.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern_ff2eb8677a2e.test(data20)){
+validate_whole_NewAutomation.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$\""}];
 return false;
 }
 }
@@ -12655,8 +12092,8 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern_b58c01431745.test(data1)){
-validate_whole_NewCommit.errors = [{instancePath:instancePath+"/tree",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+if(!pattern_1401a3e7c43e.test(data1)){
+validate_whole_NewCommit.errors = [{instancePath:instancePath+"/tree",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
 }
@@ -12980,11 +12417,6 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_55c966bf99d2.test(data1)){
-validate_whole_NewConversation.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data1.length > 64 && func_0044e423799d(data1) > 64){
 validate_whole_NewConversation.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -12992,6 +12424,11 @@ return false;
 else {
 if(data1.length < 1){
 validate_whole_NewConversation.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data1)){
+validate_whole_NewConversation.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -13016,7 +12453,7 @@ vErrors = vErrors === null ? validate_type_SettingValues.errors : vErrors.concat
 errors = vErrors.length;
 }
 else {
-if(func_d00d3541ce50(data2) > 32768){
+if((typeof data2 !== "string" || data2.length > 5461) && func_d00d3541ce50(data2) > 32768){
 validate_whole_NewConversation.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
@@ -13102,8 +12539,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_b58c01431745.test(data0)){
-validate_whole_NewDelivery.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+if(!pattern_1401a3e7c43e.test(data0)){
+validate_whole_NewDelivery.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
 }
@@ -13136,8 +12573,8 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
-if(!pattern_b58c01431745.test(data2)){
-validate_whole_NewDelivery.errors = [{instancePath:instancePath+"/replaces",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+if(!pattern_1401a3e7c43e.test(data2)){
+validate_whole_NewDelivery.errors = [{instancePath:instancePath+"/replaces",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
 }
@@ -13158,8 +12595,8 @@ const _errs10 = errors;
 const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data3 === "string"){
-if(!pattern_b58c01431745.test(data3)){
-validate_whole_NewDelivery.errors = [{instancePath:instancePath+"/expectedBase",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+if(!pattern_1401a3e7c43e.test(data3)){
+validate_whole_NewDelivery.errors = [{instancePath:instancePath+"/expectedBase",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
 }
@@ -13296,7 +12733,7 @@ if(valid0){
 if(data.capabilities !== undefined){
 let data3 = data.capabilities;
 const _errs7 = errors;
-if(func_d00d3541ce50(data3) > 16384){
+if((typeof data3 !== "string" || data3.length > 2730) && func_d00d3541ce50(data3) > 16384){
 validate_whole_NewDevice.errors = [{instancePath:instancePath+"/capabilities",schemaPath:"#/properties/capabilities/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -13347,8 +12784,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_b58c01431745.test(data0)){
-validate_whole_NewDiscard.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+if(!pattern_1401a3e7c43e.test(data0)){
+validate_whole_NewDiscard.errors = [{instancePath:instancePath+"/from",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
 }
@@ -13369,8 +12806,8 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_b58c01431745.test(data1)){
-validate_whole_NewDiscard.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+if(!pattern_1401a3e7c43e.test(data1)){
+validate_whole_NewDiscard.errors = [{instancePath:instancePath+"/to",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
 }
@@ -13587,8 +13024,8 @@ func_223810ecdb56(data1, data, "sessionId");
 }
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_64183f370c71.test(data1)){
-validate_whole_NewExport.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data1)){
+validate_whole_NewExport.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -13834,11 +13271,6 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
-if(!pattern_59327812f6a0.test(data2)){
-validate_whole_NewGithubPullRequest.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
-return false;
-}
-else {
 if(data2.length > 250 && func_0044e423799d(data2) > 250){
 validate_whole_NewGithubPullRequest.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
@@ -13846,6 +13278,11 @@ return false;
 else {
 if(data2.length < 1){
 validate_whole_NewGithubPullRequest.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_4ba7c4dde302.test(data2)){
+validate_whole_NewGithubPullRequest.errors = [{instancePath:instancePath+"/head",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
 }
@@ -13868,11 +13305,6 @@ const _errs10 = errors;
 const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data3 === "string"){
-if(!pattern_59327812f6a0.test(data3)){
-validate_whole_NewGithubPullRequest.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
-return false;
-}
-else {
 if(data3.length > 250 && func_0044e423799d(data3) > 250){
 validate_whole_NewGithubPullRequest.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
@@ -13880,6 +13312,11 @@ return false;
 else {
 if(data3.length < 1){
 validate_whole_NewGithubPullRequest.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_4ba7c4dde302.test(data3)){
+validate_whole_NewGithubPullRequest.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
 }
@@ -13937,8 +13374,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_104c4714be7b.test(data0)){
-validate_whole_NewGrant.errors = [{instancePath:instancePath+"/amount",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern_ff2eb8677a2e.test(data0)){
+validate_whole_NewGrant.errors = [{instancePath:instancePath+"/amount",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$\""}];
 return false;
 }
 }
@@ -14073,8 +13510,8 @@ func_223810ecdb56(data0, data, "fileId");
 }
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_64183f370c71.test(data0)){
-validate_whole_NewImport.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data0)){
+validate_whole_NewImport.errors = [{instancePath:instancePath+"/fileId",schemaPath:"spec://protocol/#/$defs/FileId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -14109,11 +13546,6 @@ const _errs8 = errors;
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
-if(!pattern_55c966bf99d2.test(data3)){
-validate_whole_NewImport.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data3.length > 64 && func_0044e423799d(data3) > 64){
 validate_whole_NewImport.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -14121,6 +13553,11 @@ return false;
 else {
 if(data3.length < 1){
 validate_whole_NewImport.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data3)){
+validate_whole_NewImport.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -14289,13 +13726,13 @@ let data4 = data.url;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data4 === "string"){
-if(!pattern_d861e1330525.test(data4)){
-validate_whole_NewIntegration.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s?#@]+$"},message:"must match pattern \""+"^https?://[^\\s?#@]+$"+"\""}];
+if(data4.length > 500 && func_0044e423799d(data4) > 500){
+validate_whole_NewIntegration.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
 else {
-if(data4.length > 500 && func_0044e423799d(data4) > 500){
-validate_whole_NewIntegration.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+if(!pattern_885eed47a3d4.test(data4)){
+validate_whole_NewIntegration.errors = [{instancePath:instancePath+"/url",schemaPath:"#/properties/url/pattern",keyword:"pattern",params:{},message:"must match pattern \"^https?://[^\\s?#@]+$\""}];
 return false;
 }
 }
@@ -14316,11 +13753,6 @@ let data5 = data.appId;
 const _errs14 = errors;
 if(errors === _errs14){
 if(typeof data5 === "string"){
-if(!pattern_91ce55749a5f.test(data5)){
-validate_whole_NewIntegration.errors = [{instancePath:instancePath+"/appId",schemaPath:"#/properties/appId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9.]+$"},message:"must match pattern \""+"^[A-Za-z0-9.]+$"+"\""}];
-return false;
-}
-else {
 if(data5.length > 64 && func_0044e423799d(data5) > 64){
 validate_whole_NewIntegration.errors = [{instancePath:instancePath+"/appId",schemaPath:"#/properties/appId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -14328,6 +13760,11 @@ return false;
 else {
 if(data5.length < 1){
 validate_whole_NewIntegration.errors = [{instancePath:instancePath+"/appId",schemaPath:"#/properties/appId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_86aef179bceb.test(data5)){
+validate_whole_NewIntegration.errors = [{instancePath:instancePath+"/appId",schemaPath:"#/properties/appId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9.]+$\""}];
 return false;
 }
 }
@@ -14350,11 +13787,6 @@ const _errs16 = errors;
 const _errs17 = errors;
 if(errors === _errs17){
 if(typeof data6 === "string"){
-if(!pattern_55c966bf99d2.test(data6)){
-validate_whole_NewIntegration.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data6.length > 64 && func_0044e423799d(data6) > 64){
 validate_whole_NewIntegration.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -14362,6 +13794,11 @@ return false;
 else {
 if(data6.length < 1){
 validate_whole_NewIntegration.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data6)){
+validate_whole_NewIntegration.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -14387,8 +13824,8 @@ func_223810ecdb56(data7, data, "projectId");
 }
 if(errors === _errs20){
 if(typeof data7 === "string"){
-if(!pattern_64183f370c71.test(data7)){
-validate_whole_NewIntegration.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data7)){
+validate_whole_NewIntegration.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -14568,13 +14005,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_159b45b64a56.test(data0)){
-validate_whole_NewInvitation.errors = [{instancePath:instancePath+"/email",schemaPath:"spec://protocol/#/$defs/EmailAddress/pattern",keyword:"pattern",params:{pattern: "^[^@\\s]+@[^@\\s]+$"},message:"must match pattern \""+"^[^@\\s]+@[^@\\s]+$"+"\""}];
+if(data0.length > 320 && func_0044e423799d(data0) > 320){
+validate_whole_NewInvitation.errors = [{instancePath:instancePath+"/email",schemaPath:"spec://protocol/#/$defs/EmailAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 320 characters"}];
 return false;
 }
 else {
-if(data0.length > 320 && func_0044e423799d(data0) > 320){
-validate_whole_NewInvitation.errors = [{instancePath:instancePath+"/email",schemaPath:"spec://protocol/#/$defs/EmailAddress/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 320 characters"}];
+if(!pattern_6b97c13b3d6d.test(data0)){
+validate_whole_NewInvitation.errors = [{instancePath:instancePath+"/email",schemaPath:"spec://protocol/#/$defs/EmailAddress/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^@\\s]+@[^@\\s]+$\""}];
 return false;
 }
 }
@@ -14596,11 +14033,6 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_f350e79ccd63.test(data1)){
-validate_whole_NewInvitation.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
-return false;
-}
-else {
 if(data1.length > 64 && func_0044e423799d(data1) > 64){
 validate_whole_NewInvitation.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -14608,6 +14040,11 @@ return false;
 else {
 if(data1.length < 1){
 validate_whole_NewInvitation.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_c53adc2f12d8.test(data1)){
+validate_whole_NewInvitation.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9_-]*$\""}];
 return false;
 }
 }
@@ -14703,8 +14140,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_b58c01431745.test(data0)){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/tree",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+if(!pattern_1401a3e7c43e.test(data0)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/tree",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
 }
@@ -14725,8 +14162,8 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_b58c01431745.test(data1)){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/confirmUnread",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+if(!pattern_1401a3e7c43e.test(data1)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/confirmUnread",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
 }
@@ -14790,8 +14227,8 @@ func_223810ecdb56(data4, data3, i0);
 }
 if(errors === _errs13){
 if(typeof data4 === "string"){
-if(!pattern_64183f370c71.test(data4)){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/after/" + i0,schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data4)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/after/" + i0,schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -14824,11 +14261,6 @@ const _errs15 = errors;
 const _errs16 = errors;
 if(errors === _errs16){
 if(typeof data5 === "string"){
-if(!pattern_eb703d5bca57.test(data5)){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/job",schemaPath:"spec://protocol/#/$defs/LandingJob/pattern",keyword:"pattern",params:{pattern: "^\\S(.*\\S)?$"},message:"must match pattern \""+"^\\S(.*\\S)?$"+"\""}];
-return false;
-}
-else {
 if(data5.length > 200 && func_0044e423799d(data5) > 200){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/job",schemaPath:"spec://protocol/#/$defs/LandingJob/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 200 characters"}];
 return false;
@@ -14836,6 +14268,11 @@ return false;
 else {
 if(data5.length < 1){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/job",schemaPath:"spec://protocol/#/$defs/LandingJob/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_a354d9ad4da9.test(data5)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/job",schemaPath:"spec://protocol/#/$defs/LandingJob/pattern",keyword:"pattern",params:{},message:"must match pattern \"^\\S(.*\\S)?$\""}];
 return false;
 }
 }
@@ -14897,8 +14334,8 @@ const _errs23 = errors;
 const _errs24 = errors;
 if(errors === _errs24){
 if(typeof data8 === "string"){
-if(!pattern_104c4714be7b.test(data8)){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern_ff2eb8677a2e.test(data8)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$\""}];
 return false;
 }
 }
@@ -14946,11 +14383,6 @@ const _errs28 = errors;
 const _errs29 = errors;
 if(errors === _errs29){
 if(typeof data10 === "string"){
-if(!pattern_55c966bf99d2.test(data10)){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data10.length > 64 && func_0044e423799d(data10) > 64){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -14958,6 +14390,11 @@ return false;
 else {
 if(data10.length < 1){
 validate_whole_NewLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data10)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/reviewer",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -15082,13 +14519,13 @@ const _errs46 = errors;
 const _errs47 = errors;
 if(errors === _errs47){
 if(typeof data18 === "string"){
-if(!pattern_72b34283049e.test(data18)){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots/" + i2,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{pattern: "^[^\\s/]+(/[^\\s/]+)?$"},message:"must match pattern \""+"^[^\\s/]+(/[^\\s/]+)?$"+"\""}];
+if(data18.length > 255 && func_0044e423799d(data18) > 255){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots/" + i2,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data18.length > 255 && func_0044e423799d(data18) > 255){
-validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots/" + i2,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+if(!pattern_687decad65c9.test(data18)){
+validate_whole_NewLanding.errors = [{instancePath:instancePath+"/bots/" + i2,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^\\s/]+(/[^\\s/]+)?$\""}];
 return false;
 }
 }
@@ -15291,11 +14728,6 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_f350e79ccd63.test(data1)){
-validate_whole_NewMember.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
-return false;
-}
-else {
 if(data1.length > 64 && func_0044e423799d(data1) > 64){
 validate_whole_NewMember.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -15303,6 +14735,11 @@ return false;
 else {
 if(data1.length < 1){
 validate_whole_NewMember.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_c53adc2f12d8.test(data1)){
+validate_whole_NewMember.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9_-]*$\""}];
 return false;
 }
 }
@@ -15422,7 +14859,7 @@ if(valid0){
 if(data.metadata !== undefined){
 let data2 = data.metadata;
 const _errs6 = errors;
-if(func_d00d3541ce50(data2) > 16384){
+if((typeof data2 !== "string" || data2.length > 2730) && func_d00d3541ce50(data2) > 16384){
 validate_whole_NewProject.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -15446,11 +14883,6 @@ const _errs9 = errors;
 const _errs10 = errors;
 if(errors === _errs10){
 if(typeof data3 === "string"){
-if(!pattern_55c966bf99d2.test(data3)){
-validate_whole_NewProject.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data3.length > 64 && func_0044e423799d(data3) > 64){
 validate_whole_NewProject.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -15458,6 +14890,11 @@ return false;
 else {
 if(data3.length < 1){
 validate_whole_NewProject.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data3)){
+validate_whole_NewProject.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -15506,7 +14943,7 @@ vErrors = vErrors === null ? validate_type_SettingValues.errors : vErrors.concat
 errors = vErrors.length;
 }
 else {
-if(func_d00d3541ce50(data6) > 32768){
+if((typeof data6 !== "string" || data6.length > 5461) && func_d00d3541ce50(data6) > 32768){
 validate_whole_NewProject.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
@@ -15553,8 +14990,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_b58c01431745.test(data0)){
-validate_whole_NewPush.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+if(!pattern_1401a3e7c43e.test(data0)){
+validate_whole_NewPush.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
 }
@@ -15575,8 +15012,8 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_b58c01431745.test(data1)){
-validate_whole_NewPush.errors = [{instancePath:instancePath+"/replaces",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+if(!pattern_1401a3e7c43e.test(data1)){
+validate_whole_NewPush.errors = [{instancePath:instancePath+"/replaces",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
 }
@@ -15725,11 +15162,6 @@ const _errs8 = errors;
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
-if(!pattern_de4d23c11cb6.test(data3)){
-validate_whole_NewRepository.errors = [{instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
-return false;
-}
-else {
 if(data3.length > 100 && func_0044e423799d(data3) > 100){
 validate_whole_NewRepository.errors = [{instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
@@ -15737,6 +15169,11 @@ return false;
 else {
 if(data3.length < 1){
 validate_whole_NewRepository.errors = [{instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_f950d5ebe423.test(data3)){
+validate_whole_NewRepository.errors = [{instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
 }
@@ -16016,11 +15453,6 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_55c966bf99d2.test(data0)){
-validate_whole_NewReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 64 && func_0044e423799d(data0) > 64){
 validate_whole_NewReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -16028,6 +15460,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_whole_NewReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data0)){
+validate_whole_NewReview.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -16052,7 +15489,7 @@ vErrors = vErrors === null ? validate_type_SettingValues.errors : vErrors.concat
 errors = vErrors.length;
 }
 else {
-if(func_d00d3541ce50(data1) > 32768){
+if((typeof data1 !== "string" || data1.length > 5461) && func_d00d3541ce50(data1) > 32768){
 validate_whole_NewReview.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
@@ -16114,8 +15551,8 @@ const _errs10 = errors;
 const _errs11 = errors;
 if(errors === _errs11){
 if(typeof data4 === "string"){
-if(!pattern_104c4714be7b.test(data4)){
-validate_whole_NewReview.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{pattern: "^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"},message:"must match pattern \""+"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$"+"\""}];
+if(!pattern_ff2eb8677a2e.test(data4)){
+validate_whole_NewReview.errors = [{instancePath:instancePath+"/maxCost",schemaPath:"spec://protocol/#/$defs/CreditAmount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(0\\.(?!0+$)\\d{1,6}|[1-9]\\d{0,8}(\\.\\d{1,6})?)$\""}];
 return false;
 }
 }
@@ -16242,11 +15679,6 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_40c48aa5523e.test(data0)){
-validate_whole_NewRoom.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 64 && func_0044e423799d(data0) > 64){
 validate_whole_NewRoom.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -16254,6 +15686,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_whole_NewRoom.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_d718591ce245.test(data0)){
+validate_whole_NewRoom.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/RoomId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -16477,11 +15914,6 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_9fda8c3c2bfb.test(data0)){
-validate_whole_NewRoomEvent.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:/-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:/-]*$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 64 && func_0044e423799d(data0) > 64){
 validate_whole_NewRoomEvent.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -16489,6 +15921,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_whole_NewRoomEvent.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_c722d28f5dfe.test(data0)){
+validate_whole_NewRoomEvent.errors = [{instancePath:instancePath+"/event",schemaPath:"spec://protocol/#/$defs/RoomEventName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9._:/-]*$\""}];
 return false;
 }
 }
@@ -16506,8 +15943,9 @@ var valid0 = true;
 }
 if(valid0){
 if(data.data !== undefined){
+let data1 = data.data;
 const _errs4 = errors;
-if(func_d00d3541ce50(data.data) > 65536){
+if((typeof data1 !== "string" || data1.length > 10922) && func_d00d3541ce50(data1) > 65536){
 validate_whole_NewRoomEvent.errors = [{instancePath:instancePath+"/data",schemaPath:"#/properties/data/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 65536 bytes as JSON"}];
 return false;
 }
@@ -16520,7 +15958,7 @@ if(valid0){
 if(data.meta !== undefined){
 let data2 = data.meta;
 const _errs5 = errors;
-if(func_d00d3541ce50(data2) > 4096){
+if((typeof data2 !== "string" || data2.length > 682) && func_d00d3541ce50(data2) > 4096){
 validate_whole_NewRoomEvent.errors = [{instancePath:instancePath+"/meta",schemaPath:"#/properties/meta/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 4096 bytes as JSON"}];
 return false;
 }
@@ -16544,11 +15982,6 @@ const _errs8 = errors;
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data3 === "string"){
-if(!pattern_aa2470f9749a.test(data3)){
-validate_whole_NewRoomEvent.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/pattern",keyword:"pattern",params:{pattern: "^[ -~]*$"},message:"must match pattern \""+"^[ -~]*$"+"\""}];
-return false;
-}
-else {
 if(data3.length > 64 && func_0044e423799d(data3) > 64){
 validate_whole_NewRoomEvent.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -16556,6 +15989,11 @@ return false;
 else {
 if(data3.length < 1){
 validate_whole_NewRoomEvent.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_0c384b868124.test(data3)){
+validate_whole_NewRoomEvent.errors = [{instancePath:instancePath+"/clientEventId",schemaPath:"spec://protocol/#/$defs/ClientEventId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[ -~]*$\""}];
 return false;
 }
 }
@@ -16605,11 +16043,6 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_7bd7e70e028d.test(data0)){
-validate_whole_NewRoomToken.errors = [{instancePath:instancePath+"/visitorId",schemaPath:"spec://protocol/#/$defs/VisitorId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:@|+-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:@|+-]*$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 128 && func_0044e423799d(data0) > 128){
 validate_whole_NewRoomToken.errors = [{instancePath:instancePath+"/visitorId",schemaPath:"spec://protocol/#/$defs/VisitorId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
@@ -16617,6 +16050,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_whole_NewRoomToken.errors = [{instancePath:instancePath+"/visitorId",schemaPath:"spec://protocol/#/$defs/VisitorId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_83e0a27f3ae0.test(data0)){
+validate_whole_NewRoomToken.errors = [{instancePath:instancePath+"/visitorId",schemaPath:"spec://protocol/#/$defs/VisitorId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9._:@|+-]*$\""}];
 return false;
 }
 }
@@ -16723,11 +16161,6 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_55c966bf99d2.test(data0)){
-validate_whole_NewSession.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 64 && func_0044e423799d(data0) > 64){
 validate_whole_NewSession.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -16735,6 +16168,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_whole_NewSession.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data0)){
+validate_whole_NewSession.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -16800,8 +16238,8 @@ func_223810ecdb56(data3, data, "projectId");
 }
 if(errors === _errs11){
 if(typeof data3 === "string"){
-if(!pattern_64183f370c71.test(data3)){
-validate_whole_NewSession.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data3)){
+validate_whole_NewSession.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -16920,7 +16358,7 @@ vErrors = vErrors === null ? validate_type_SettingValues.errors : vErrors.concat
 errors = vErrors.length;
 }
 else {
-if(func_d00d3541ce50(data7) > 32768){
+if((typeof data7 !== "string" || data7.length > 5461) && func_d00d3541ce50(data7) > 32768){
 validate_whole_NewSession.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
@@ -16934,7 +16372,7 @@ if(valid0){
 if(data.metadata !== undefined){
 let data8 = data.metadata;
 const _errs23 = errors;
-if(func_d00d3541ce50(data8) > 16384){
+if((typeof data8 !== "string" || data8.length > 2730) && func_d00d3541ce50(data8) > 16384){
 validate_whole_NewSession.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -17026,11 +16464,6 @@ const _errs35 = errors;
 const _errs36 = errors;
 if(errors === _errs36){
 if(typeof data13 === "string"){
-if(!pattern_668b8b9d00da.test(data13)){
-validate_whole_NewSession.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
-return false;
-}
-else {
 if(data13.length > 64 && func_0044e423799d(data13) > 64){
 validate_whole_NewSession.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -17038,6 +16471,11 @@ return false;
 else {
 if(data13.length < 1){
 validate_whole_NewSession.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_4557c6f7301c.test(data13)){
+validate_whole_NewSession.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
 }
@@ -17137,13 +16575,13 @@ let data1 = data.page;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern_911af101081e.test(data1)){
-validate_whole_NewSessionPreview.errors = [{instancePath:instancePath+"/page",schemaPath:"#/properties/page/pattern",keyword:"pattern",params:{pattern: "^/"},message:"must match pattern \""+"^/"+"\""}];
+if(data1.length > 2000 && func_0044e423799d(data1) > 2000){
+validate_whole_NewSessionPreview.errors = [{instancePath:instancePath+"/page",schemaPath:"#/properties/page/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
-if(data1.length > 2000 && func_0044e423799d(data1) > 2000){
-validate_whole_NewSessionPreview.errors = [{instancePath:instancePath+"/page",schemaPath:"#/properties/page/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+if(!pattern_abf094b85c3e.test(data1)){
+validate_whole_NewSessionPreview.errors = [{instancePath:instancePath+"/page",schemaPath:"#/properties/page/pattern",keyword:"pattern",params:{},message:"must match pattern \"^/\""}];
 return false;
 }
 }
@@ -17213,11 +16651,6 @@ let data0 = data.command;
 const _errs1 = errors;
 if(errors === _errs1){
 if(typeof data0 === "string"){
-if(!pattern_6ee73f3ba280.test(data0)){
-validate_whole_NewSessionProcess.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/pattern",keyword:"pattern",params:{pattern: "^[^\\x00\\n]*$"},message:"must match pattern \""+"^[^\\x00\\n]*$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 10000 && func_0044e423799d(data0) > 10000){
 validate_whole_NewSessionProcess.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 10000 characters"}];
 return false;
@@ -17225,6 +16658,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_whole_NewSessionProcess.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_5787833d7c7c.test(data0)){
+validate_whole_NewSessionProcess.errors = [{instancePath:instancePath+"/command",schemaPath:"#/properties/command/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^\\x00\\n]*$\""}];
 return false;
 }
 }
@@ -17356,13 +16794,13 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_857023d3b8b2.test(data1)){
-validate_whole_NewSignInProvider.errors = [{instancePath:instancePath+"/issuer",schemaPath:"spec://protocol/#/$defs/IssuerUrl/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s?#]+$"},message:"must match pattern \""+"^https?://[^\\s?#]+$"+"\""}];
+if(data1.length > 500 && func_0044e423799d(data1) > 500){
+validate_whole_NewSignInProvider.errors = [{instancePath:instancePath+"/issuer",schemaPath:"spec://protocol/#/$defs/IssuerUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
 return false;
 }
 else {
-if(data1.length > 500 && func_0044e423799d(data1) > 500){
-validate_whole_NewSignInProvider.errors = [{instancePath:instancePath+"/issuer",schemaPath:"spec://protocol/#/$defs/IssuerUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 500 characters"}];
+if(!pattern_8060aaa4331c.test(data1)){
+validate_whole_NewSignInProvider.errors = [{instancePath:instancePath+"/issuer",schemaPath:"spec://protocol/#/$defs/IssuerUrl/pattern",keyword:"pattern",params:{},message:"must match pattern \"^https?://[^\\s?#]+$\""}];
 return false;
 }
 }
@@ -17439,11 +16877,6 @@ const _errs12 = errors;
 const _errs13 = errors;
 if(errors === _errs13){
 if(typeof data4 === "string"){
-if(!pattern_f350e79ccd63.test(data4)){
-validate_whole_NewSignInProvider.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{pattern: "^[a-z][a-z0-9_-]*$"},message:"must match pattern \""+"^[a-z][a-z0-9_-]*$"+"\""}];
-return false;
-}
-else {
 if(data4.length > 64 && func_0044e423799d(data4) > 64){
 validate_whole_NewSignInProvider.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -17451,6 +16884,11 @@ return false;
 else {
 if(data4.length < 1){
 validate_whole_NewSignInProvider.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_c53adc2f12d8.test(data4)){
+validate_whole_NewSignInProvider.errors = [{instancePath:instancePath+"/role",schemaPath:"spec://protocol/#/$defs/RoleName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z][a-z0-9_-]*$\""}];
 return false;
 }
 }
@@ -17498,8 +16936,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_8dfd7797613c.test(data0)){
-validate_whole_NewTenant.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"+"\""}];
+if(!pattern_d19ac9e43a5d.test(data0)){
+validate_whole_NewTenant.errors = [{instancePath:instancePath+"/id",schemaPath:"spec://protocol/#/$defs/TenantId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$\""}];
 return false;
 }
 }
@@ -17520,11 +16958,6 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_87d21931e526.test(data1)){
-validate_whole_NewTenant.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{pattern: "^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"},message:"must match pattern \""+"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"+"\""}];
-return false;
-}
-else {
 if(data1.length > 100 && func_0044e423799d(data1) > 100){
 validate_whole_NewTenant.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
@@ -17532,6 +16965,11 @@ return false;
 else {
 if(data1.length < 1){
 validate_whole_NewTenant.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_3e76c19b4089.test(data1)){
+validate_whole_NewTenant.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$\""}];
 return false;
 }
 }
@@ -17788,13 +17226,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_ee94b894eeac.test(data0)){
-validate_whole_NewWebhook.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"},message:"must match pattern \""+"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"+"\""}];
+if(data0.length > 2000 && func_0044e423799d(data0) > 2000){
+validate_whole_NewWebhook.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
-if(data0.length > 2000 && func_0044e423799d(data0) > 2000){
-validate_whole_NewWebhook.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+if(!pattern_8ab744787fec.test(data0)){
+validate_whole_NewWebhook.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/pattern",keyword:"pattern",params:{},message:"must match pattern \"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$\""}];
 return false;
 }
 }
@@ -17897,13 +17335,13 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data2 === "string"){
-if(!pattern_4f26b562e1dc.test(data2)){
-validate_whole_NotificationSettings.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{pattern: "^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"},message:"must match pattern \""+"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$"+"\""}];
+if(data2.length > 64 && func_0044e423799d(data2) > 64){
+validate_whole_NotificationSettings.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
 }
 else {
-if(data2.length > 64 && func_0044e423799d(data2) > 64){
-validate_whole_NotificationSettings.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
+if(!pattern_d5982f8a3cdc.test(data2)){
+validate_whole_NotificationSettings.errors = [{instancePath:instancePath+"/timeZone",schemaPath:"spec://protocol/#/$defs/TimeZone/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$\""}];
 return false;
 }
 }
@@ -17920,13 +17358,13 @@ let data3 = data.webhookUrl;
 const _errs6 = errors;
 if(errors === _errs6){
 if(typeof data3 === "string"){
-if(!pattern_55822da7eb5d.test(data3)){
-validate_whole_NotificationSettings.errors = [{instancePath:instancePath+"/webhookUrl",schemaPath:"#/properties/webhookUrl/pattern",keyword:"pattern",params:{pattern: "^https?://"},message:"must match pattern \""+"^https?://"+"\""}];
+if(data3.length > 2048 && func_0044e423799d(data3) > 2048){
+validate_whole_NotificationSettings.errors = [{instancePath:instancePath+"/webhookUrl",schemaPath:"#/properties/webhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2048 characters"}];
 return false;
 }
 else {
-if(data3.length > 2048 && func_0044e423799d(data3) > 2048){
-validate_whole_NotificationSettings.errors = [{instancePath:instancePath+"/webhookUrl",schemaPath:"#/properties/webhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2048 characters"}];
+if(!pattern_9a65581a910d.test(data3)){
+validate_whole_NotificationSettings.errors = [{instancePath:instancePath+"/webhookUrl",schemaPath:"#/properties/webhookUrl/pattern",keyword:"pattern",params:{},message:"must match pattern \"^https?://\""}];
 return false;
 }
 }
@@ -17997,11 +17435,6 @@ let data0 = data.agentType;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_55c966bf99d2.test(data0)){
-validate_whole_PauseEnd.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 64 && func_0044e423799d(data0) > 64){
 validate_whole_PauseEnd.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -18009,6 +17442,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_whole_PauseEnd.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data0)){
+validate_whole_PauseEnd.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -18121,7 +17559,7 @@ if(valid0){
 if(data.metadata !== undefined){
 let data2 = data.metadata;
 const _errs6 = errors;
-if(func_d00d3541ce50(data2) > 16384){
+if((typeof data2 !== "string" || data2.length > 2730) && func_d00d3541ce50(data2) > 16384){
 validate_whole_ProjectPatch.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -18148,8 +17586,8 @@ const _errs11 = errors;
 const _errs12 = errors;
 if(errors === _errs12){
 if(typeof data3 === "string"){
-if(!pattern_55c966bf99d2.test(data3)){
-const err0 = {instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""};
+if(data3.length > 64 && func_0044e423799d(data3) > 64){
+const err0 = {instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"};
 if(vErrors === null){
 vErrors = [err0];
 }
@@ -18159,8 +17597,8 @@ vErrors.push(err0);
 errors++;
 }
 else {
-if(data3.length > 64 && func_0044e423799d(data3) > 64){
-const err1 = {instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"};
+if(data3.length < 1){
+const err1 = {instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err1];
 }
@@ -18170,8 +17608,8 @@ vErrors.push(err1);
 errors++;
 }
 else {
-if(data3.length < 1){
-const err2 = {instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
+if(!pattern_2cc762e757a6.test(data3)){
+const err2 = {instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""};
 if(vErrors === null){
 vErrors = [err2];
 }
@@ -18398,7 +17836,7 @@ else {
 vErrors = null;
 }
 }
-if(func_d00d3541ce50(data6) > 32768){
+if((typeof data6 !== "string" || data6.length > 5461) && func_d00d3541ce50(data6) > 32768){
 validate_whole_ProjectPatch.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
@@ -18444,8 +17882,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_b58c01431745.test(data0)){
-validate_whole_PullRequestMerge.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+if(!pattern_1401a3e7c43e.test(data0)){
+validate_whole_PullRequestMerge.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
 }
@@ -18513,8 +17951,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_b58c01431745.test(data0)){
-validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+if(!pattern_1401a3e7c43e.test(data0)){
+validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/commit",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
 }
@@ -18535,8 +17973,8 @@ const _errs4 = errors;
 const _errs5 = errors;
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_b58c01431745.test(data1)){
-validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/replaces",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+if(!pattern_1401a3e7c43e.test(data1)){
+validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/replaces",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{40}$\""}];
 return false;
 }
 }
@@ -18631,11 +18069,6 @@ const _errs17 = errors;
 const _errs18 = errors;
 if(errors === _errs18){
 if(typeof data6 === "string"){
-if(!pattern_59327812f6a0.test(data6)){
-validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{pattern: "^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"},message:"must match pattern \""+"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$"+"\""}];
-return false;
-}
-else {
 if(data6.length > 250 && func_0044e423799d(data6) > 250){
 validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 250 characters"}];
 return false;
@@ -18643,6 +18076,11 @@ return false;
 else {
 if(data6.length < 1){
 validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_4ba7c4dde302.test(data6)){
+validate_whole_PullRequestProposal.errors = [{instancePath:instancePath+"/base",schemaPath:"spec://protocol/#/$defs/GitReference/pattern",keyword:"pattern",params:{},message:"must match pattern \"^(?!.*\\.\\.)[^-\\s~^:?*\\[\\\\][^\\s~^:?*\\[\\\\]*$\""}];
 return false;
 }
 }
@@ -18821,8 +18259,8 @@ const _errs8 = errors;
 const _errs9 = errors;
 if(errors === _errs9){
 if(typeof data2 === "string"){
-if(!pattern_de4d23c11cb6.test(data2)){
-const err0 = {instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""};
+if(data2.length > 100 && func_0044e423799d(data2) > 100){
+const err0 = {instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"};
 if(vErrors === null){
 vErrors = [err0];
 }
@@ -18832,8 +18270,8 @@ vErrors.push(err0);
 errors++;
 }
 else {
-if(data2.length > 100 && func_0044e423799d(data2) > 100){
-const err1 = {instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"};
+if(data2.length < 1){
+const err1 = {instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err1];
 }
@@ -18843,8 +18281,8 @@ vErrors.push(err1);
 errors++;
 }
 else {
-if(data2.length < 1){
-const err2 = {instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"};
+if(!pattern_f950d5ebe423.test(data2)){
+const err2 = {instancePath:instancePath+"/credential",schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""};
 if(vErrors === null){
 vErrors = [err2];
 }
@@ -19011,8 +18449,8 @@ const _errs22 = errors;
 const _errs23 = errors;
 if(errors === _errs23){
 if(typeof data4 === "string"){
-if(!pattern_12c2a0f575a2.test(data4)){
-const err11 = {instancePath:instancePath+"/ownLoginAccount",schemaPath:"spec://protocol/#/$defs/GhAccount/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9_][A-Za-z0-9_.-]*$"},message:"must match pattern \""+"^[A-Za-z0-9_][A-Za-z0-9_.-]*$"+"\""};
+if(data4.length > 100 && func_0044e423799d(data4) > 100){
+const err11 = {instancePath:instancePath+"/ownLoginAccount",schemaPath:"spec://protocol/#/$defs/GhAccount/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"};
 if(vErrors === null){
 vErrors = [err11];
 }
@@ -19022,8 +18460,8 @@ vErrors.push(err11);
 errors++;
 }
 else {
-if(data4.length > 100 && func_0044e423799d(data4) > 100){
-const err12 = {instancePath:instancePath+"/ownLoginAccount",schemaPath:"spec://protocol/#/$defs/GhAccount/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"};
+if(!pattern_c794f214068d.test(data4)){
+const err12 = {instancePath:instancePath+"/ownLoginAccount",schemaPath:"spec://protocol/#/$defs/GhAccount/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9_][A-Za-z0-9_.-]*$\""};
 if(vErrors === null){
 vErrors = [err12];
 }
@@ -19735,8 +19173,8 @@ const _errs78 = errors;
 const _errs79 = errors;
 if(errors === _errs79){
 if(typeof data16 === "string"){
-if(!pattern_48c63f0ee138.test(data16)){
-validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSetup",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{64}$"},message:"must match pattern \""+"^[0-9a-f]{64}$"+"\""}];
+if(!pattern_c55edb89f249.test(data16)){
+validate_whole_RepositoryPatch.errors = [{instancePath:instancePath+"/reviewedSetup",schemaPath:"spec://protocol/#/$defs/ContentHash/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{64}$\""}];
 return false;
 }
 }
@@ -19857,13 +19295,13 @@ const _errs3 = errors;
 const _errs4 = errors;
 if(errors === _errs4){
 if(typeof data1 === "string"){
-if(!pattern_72b34283049e.test(data1)){
-validate_whole_ReviewerSelection.errors = [{instancePath:instancePath+"/reviewers/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{pattern: "^[^\\s/]+(/[^\\s/]+)?$"},message:"must match pattern \""+"^[^\\s/]+(/[^\\s/]+)?$"+"\""}];
+if(data1.length > 255 && func_0044e423799d(data1) > 255){
+validate_whole_ReviewerSelection.errors = [{instancePath:instancePath+"/reviewers/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
 return false;
 }
 else {
-if(data1.length > 255 && func_0044e423799d(data1) > 255){
-validate_whole_ReviewerSelection.errors = [{instancePath:instancePath+"/reviewers/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 255 characters"}];
+if(!pattern_687decad65c9.test(data1)){
+validate_whole_ReviewerSelection.errors = [{instancePath:instancePath+"/reviewers/" + i0,schemaPath:"spec://protocol/#/$defs/ReviewerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^\\s/]+(/[^\\s/]+)?$\""}];
 return false;
 }
 }
@@ -19921,8 +19359,8 @@ func_223810ecdb56(data0, data, "turnId");
 }
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_64183f370c71.test(data0)){
-validate_whole_Rewind.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data0)){
+validate_whole_Rewind.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -20280,11 +19718,6 @@ let data0 = data.visitorId;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_7bd7e70e028d.test(data0)){
-validate_whole_RoomTokenRevocation.errors = [{instancePath:instancePath+"/visitorId",schemaPath:"spec://protocol/#/$defs/VisitorId/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9._:@|+-]*$"},message:"must match pattern \""+"^[A-Za-z0-9._:@|+-]*$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 128 && func_0044e423799d(data0) > 128){
 validate_whole_RoomTokenRevocation.errors = [{instancePath:instancePath+"/visitorId",schemaPath:"spec://protocol/#/$defs/VisitorId/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 128 characters"}];
 return false;
@@ -20292,6 +19725,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_whole_RoomTokenRevocation.errors = [{instancePath:instancePath+"/visitorId",schemaPath:"spec://protocol/#/$defs/VisitorId/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_83e0a27f3ae0.test(data0)){
+validate_whole_RoomTokenRevocation.errors = [{instancePath:instancePath+"/visitorId",schemaPath:"spec://protocol/#/$defs/VisitorId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9._:@|+-]*$\""}];
 return false;
 }
 }
@@ -20376,8 +19814,8 @@ func_223810ecdb56(data2, data, "projectId");
 }
 if(errors === _errs10){
 if(typeof data2 === "string"){
-if(!pattern_64183f370c71.test(data2)){
-const err0 = {instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""};
+if(!pattern_7048d6116204.test(data2)){
+const err0 = {instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""};
 if(vErrors === null){
 vErrors = [err0];
 }
@@ -20447,7 +19885,7 @@ if(valid0){
 if(data.metadata !== undefined){
 let data3 = data.metadata;
 const _errs14 = errors;
-if(func_d00d3541ce50(data3) > 16384){
+if((typeof data3 !== "string" || data3.length > 2730) && func_d00d3541ce50(data3) > 16384){
 validate_whole_SessionPatch.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -20559,8 +19997,8 @@ func_223810ecdb56(data0, data, "projectId");
 }
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_64183f370c71.test(data0)){
-validate_whole_SkillScope.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data0)){
+validate_whole_SkillScope.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -20584,8 +20022,8 @@ func_223810ecdb56(data1, data, "sessionId");
 }
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_64183f370c71.test(data1)){
-validate_whole_SkillScope.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data1)){
+validate_whole_SkillScope.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -20676,8 +20114,8 @@ func_223810ecdb56(data0, data, "sessionId");
 }
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_64183f370c71.test(data0)){
-validate_whole_StorageToFree.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data0)){
+validate_whole_StorageToFree.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -20906,11 +20344,6 @@ const _errs28 = errors;
 const _errs29 = errors;
 if(errors === _errs29){
 if(typeof data10 === "string"){
-if(!pattern_de4d23c11cb6.test(data10)){
-validate_whole_TenantMcpServerConfig.errors = [{instancePath:instancePath+"/credentials/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z_][A-Za-z0-9_]*$"},message:"must match pattern \""+"^[A-Za-z_][A-Za-z0-9_]*$"+"\""}];
-return false;
-}
-else {
 if(data10.length > 100 && func_0044e423799d(data10) > 100){
 validate_whole_TenantMcpServerConfig.errors = [{instancePath:instancePath+"/credentials/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
@@ -20918,6 +20351,11 @@ return false;
 else {
 if(data10.length < 1){
 validate_whole_TenantMcpServerConfig.errors = [{instancePath:instancePath+"/credentials/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_f950d5ebe423.test(data10)){
+validate_whole_TenantMcpServerConfig.errors = [{instancePath:instancePath+"/credentials/" + key2.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"spec://protocol/#/$defs/CredentialName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z_][A-Za-z0-9_]*$\""}];
 return false;
 }
 }
@@ -21100,11 +20538,6 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_87d21931e526.test(data0)){
-validate_whole_TenantPatch.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{pattern: "^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"},message:"must match pattern \""+"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 100 && func_0044e423799d(data0) > 100){
 validate_whole_TenantPatch.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
@@ -21112,6 +20545,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_whole_TenantPatch.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_3e76c19b4089.test(data0)){
+validate_whole_TenantPatch.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$\""}];
 return false;
 }
 }
@@ -21176,11 +20614,6 @@ let data0 = data.name;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_87d21931e526.test(data0)){
-validate_whole_TenantPurge.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{pattern: "^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"},message:"must match pattern \""+"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$"+"\""}];
-return false;
-}
-else {
 if(data0.length > 100 && func_0044e423799d(data0) > 100){
 validate_whole_TenantPurge.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 100 characters"}];
 return false;
@@ -21188,6 +20621,11 @@ return false;
 else {
 if(data0.length < 1){
 validate_whole_TenantPurge.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_3e76c19b4089.test(data0)){
+validate_whole_TenantPurge.errors = [{instancePath:instancePath+"/name",schemaPath:"spec://protocol/#/$defs/TenantName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[^\\x00-\\x20\\x7f-\\x9f]([^\\x00-\\x1f\\x7f-\\x9f]*[^\\x00-\\x20\\x7f-\\x9f])?$\""}];
 return false;
 }
 }
@@ -21230,8 +20668,8 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_20e55bf89cec.test(data0)){
-validate_whole_ThreadReply.errors = [{instancePath:instancePath+"/threadId",schemaPath:"spec://protocol/#/$defs/FeedbackId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{12}$"},message:"must match pattern \""+"^[0-9a-f]{12}$"+"\""}];
+if(!pattern_33e7e49a4ba8.test(data0)){
+validate_whole_ThreadReply.errors = [{instancePath:instancePath+"/threadId",schemaPath:"spec://protocol/#/$defs/FeedbackId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-f]{12}$\""}];
 return false;
 }
 }
@@ -21409,8 +20847,8 @@ func_223810ecdb56(data1, data, "sessionId");
 }
 if(errors === _errs5){
 if(typeof data1 === "string"){
-if(!pattern_64183f370c71.test(data1)){
-validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data1)){
+validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"spec://protocol/#/$defs/SessionId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -21431,11 +20869,6 @@ const _errs7 = errors;
 const _errs8 = errors;
 if(errors === _errs8){
 if(typeof data2 === "string"){
-if(!pattern_55c966bf99d2.test(data2)){
-validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{pattern: "^[a-z0-9][a-z0-9._-]*$"},message:"must match pattern \""+"^[a-z0-9][a-z0-9._-]*$"+"\""}];
-return false;
-}
-else {
 if(data2.length > 64 && func_0044e423799d(data2) > 64){
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -21443,6 +20876,11 @@ return false;
 else {
 if(data2.length < 1){
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_2cc762e757a6.test(data2)){
+validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/agentType",schemaPath:"spec://protocol/#/$defs/AgentType/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[a-z0-9][a-z0-9._-]*$\""}];
 return false;
 }
 }
@@ -21513,8 +20951,8 @@ func_223810ecdb56(data5, data, "projectId");
 }
 if(errors === _errs17){
 if(typeof data5 === "string"){
-if(!pattern_64183f370c71.test(data5)){
-validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+if(!pattern_7048d6116204.test(data5)){
+validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/projectId",schemaPath:"spec://protocol/#/$defs/ProjectId/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$\""}];
 return false;
 }
 }
@@ -21633,7 +21071,7 @@ vErrors = vErrors === null ? validate_type_SettingValues.errors : vErrors.concat
 errors = vErrors.length;
 }
 else {
-if(func_d00d3541ce50(data9) > 32768){
+if((typeof data9 !== "string" || data9.length > 5461) && func_d00d3541ce50(data9) > 32768){
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/settings",schemaPath:"#/properties/settings/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 32768 bytes as JSON"}];
 return false;
 }
@@ -21647,7 +21085,7 @@ if(valid0){
 if(data.metadata !== undefined){
 let data10 = data.metadata;
 const _errs29 = errors;
-if(func_d00d3541ce50(data10) > 16384){
+if((typeof data10 !== "string" || data10.length > 2730) && func_d00d3541ce50(data10) > 16384){
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/metadata",schemaPath:"#/properties/metadata/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 16384 bytes as JSON"}];
 return false;
 }
@@ -21739,11 +21177,6 @@ const _errs41 = errors;
 const _errs42 = errors;
 if(errors === _errs42){
 if(typeof data15 === "string"){
-if(!pattern_668b8b9d00da.test(data15)){
-validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{pattern: "^[A-Za-z0-9][A-Za-z0-9_-]*$"},message:"must match pattern \""+"^[A-Za-z0-9][A-Za-z0-9_-]*$"+"\""}];
-return false;
-}
-else {
 if(data15.length > 64 && func_0044e423799d(data15) > 64){
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 64 characters"}];
 return false;
@@ -21751,6 +21184,11 @@ return false;
 else {
 if(data15.length < 1){
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+else {
+if(!pattern_4557c6f7301c.test(data15)){
+validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/mcpServerNames/" + i0,schemaPath:"spec://protocol/#/$defs/McpServerName/pattern",keyword:"pattern",params:{},message:"must match pattern \"^[A-Za-z0-9][A-Za-z0-9_-]*$\""}];
 return false;
 }
 }
@@ -21830,7 +21268,7 @@ if(valid0){
 if(data.outputSchema !== undefined){
 let data19 = data.outputSchema;
 const _errs49 = errors;
-if(func_d00d3541ce50(data19) > 65536){
+if((typeof data19 !== "string" || data19.length > 10922) && func_d00d3541ce50(data19) > 65536){
 validate_whole_TurnRequest.errors = [{instancePath:instancePath+"/outputSchema",schemaPath:"#/properties/outputSchema/x-max-json-bytes",keyword:"x-max-json-bytes",params:{},message:"must not be larger than 65536 bytes as JSON"}];
 return false;
 }
@@ -21957,13 +21395,13 @@ const _errs1 = errors;
 const _errs2 = errors;
 if(errors === _errs2){
 if(typeof data0 === "string"){
-if(!pattern_ee94b894eeac.test(data0)){
-validate_whole_WebhookPatch.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/pattern",keyword:"pattern",params:{pattern: "^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"},message:"must match pattern \""+"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$"+"\""}];
+if(data0.length > 2000 && func_0044e423799d(data0) > 2000){
+validate_whole_WebhookPatch.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
 return false;
 }
 else {
-if(data0.length > 2000 && func_0044e423799d(data0) > 2000){
-validate_whole_WebhookPatch.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 2000 characters"}];
+if(!pattern_8ab744787fec.test(data0)){
+validate_whole_WebhookPatch.errors = [{instancePath:instancePath+"/url",schemaPath:"spec://protocol/#/$defs/WebhookUrl/pattern",keyword:"pattern",params:{},message:"must match pattern \"^https?://[^\\s/?#@]+([/?][^\\s#]*)?$\""}];
 return false;
 }
 }

@@ -98,7 +98,7 @@ export async function emitGateway(
       protocol.messages.map(({ model }) => model),
     ),
   );
-  await addValidators("body-validators", bodySchemas(protocol));
+  await addValidators("body-validators", bodySchemas(protocol), false, true);
   await addValidators("parameter-validators", parameterSchemas(protocol), true);
   const configuration = protocol.published.filter((name) => name !== ARCHIVE && name !== PLAN);
   await addValidators("config-validators", schemasOf(protocol, configuration), false, true);

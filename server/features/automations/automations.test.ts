@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Automation } from "../../../generated/gateway/types.ts";
+import type { Automation, ProblemDetails } from "../../../generated/gateway/types.ts";
 import { AUTOMATIONS, AutomatedGateway, RUNS } from "./testing/automated-gateway.ts";
 
 test("a run is a turn of its owner in a session of its own, and ends with it", async () => {
@@ -31,6 +31,16 @@ test("the read-only fields of an automation that is sent back are not stored", a
     const text = JSON.stringify((await acme.call("GET", path)).body);
     expect([text.includes(copy.id), text.includes(secret)], path).toEqual([true, false]);
   }
+});
+
+test("the error for a trigger names only what is wrong with its own type", async () => {
+  const acme = await AutomatedGateway.start();
+  const detailsOf = async (trigger: object) =>
+    (await acme.call<ProblemDetails>("POST", AUTOMATIONS, { name: "A", prompt: "Go", triggers: [trigger] })).body.details;
+  expect(await detailsOf({ type: "webhook" })).toEqual([{ path: "/body/triggers/0/scheme", message: "is required" }]);
+  expect(await detailsOf({ type: "cron" })).toEqual([
+    { path: "/body/triggers/0/type", message: "must be one of schedule, interval, event, webhook" },
+  ]);
 });
 
 test("runs that overlap are skipped, queued or allowed", async () => {
