@@ -44,7 +44,9 @@ function bodyShape(protocol: Protocol, operation: OperationModel): Shape {
   const shape = shapeOf(protocol, body, resourcesOf(protocol, operation));
   const readOnly = shape.resources?.flatMap(({ fields }) => fields) ?? [];
   const always = [...fixedFields, ...(method === "POST" ? [] : BOOKKEEPING.filter((name) => readOnly.includes(name)))];
-  return always.length === 0 ? shape : { ...shape, resources: [...(shape.resources ?? []), { marks: [], fields: always, isChecked: true }] };
+  return always.length === 0
+    ? shape
+    : { ...shape, resources: [...(shape.resources ?? []), { marks: [], fields: always, isChecked: true }] };
 }
 
 /** Returns the types that can be sent back to an operation: its response, other forms of that, and the items of its list. */

@@ -8,7 +8,7 @@ import { rejectUnknown } from "./reject-unknown.ts";
 /** Returns the details of a request's rejection as lines; none if it is accepted. */
 function problems(operation: string, request: object): string[] {
   try {
-    rejectUnknown(request, REQUEST_SHAPES[operation] ?? expect.fail(`There is no ${operation}.`));
+    rejectUnknown(structuredClone(request), REQUEST_SHAPES[operation] ?? expect.fail(`There is no ${operation}.`));
     return [];
   } catch (error) {
     return ((error as GatewayError).data.details ?? []).map(({ path, message }) => `${path} ${message}`);
@@ -53,6 +53,12 @@ test.each([
   ["Operations.health", { query: { probe: "1" } }],
 ])("%s accepts names that it does not use (%#)", (operation, request) => {
   expect(problems(operation, request)).toEqual([]);
+});
+
+test("a handler receives no read-only field of a resource that is sent back, except those that it compares", () => {
+  const body = { id: "a", state: "active", name: "B", createdAt: "", webhookUrl: "secret" };
+  rejectUnknown({ body }, REQUEST_SHAPES["Automations.update"] ?? {});
+  expect(body).toEqual({ id: "a", state: "active", name: "B" });
 });
 
 test("every endpoint accepts its example, and every change its own response", () => {
