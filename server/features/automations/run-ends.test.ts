@@ -4,12 +4,18 @@ import type { Job } from "../../core/jobs/job.ts";
 import { BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
 import type { StoredAutomation } from "./automation.ts";
-import { insertAutomation } from "./automation-store.ts";
+import { AutomationStore, insertAutomation } from "./automation-store.ts";
 import { type RunJobOptions, runJob } from "./run-job.ts";
 import { addRun, RunStore } from "./run-store.ts";
 import { AUTOMATIONS, AutomatedGateway, RUNS } from "./testing/automated-gateway.ts";
 
 const ACME = { kind: "registry", tenantId: "acme" } as const;
+const STEPS = [{ type: "agent", name: "a", prompt: "A secret" }] as const;
+const AUTOMATION: StoredAutomation = {
+  ...{ number: 0, id: "a", name: "Review", state: "active", problem: null, anchor: 0, nextAt: null, secrets: null, sessionId: null },
+  definition: { steps: STEPS, session: "new", overlap: "skip", catchUp: "one", timeoutMinutes: 1, report: "never", triggers: [] },
+  ...{ createdBy: "ada", createdAt: 0, updatedAt: 0, version: 1 },
+};
 
 test("a run whose job was cancelled has ended, and does not hold up the next one", async () => {
   const acme = await AutomatedGateway.start();
@@ -26,20 +32,14 @@ test("a run whose job was cancelled has ended, and does not hold up the next one
 test("a run whose job is dead has failed, can be repeated, and its owner is notified", async () => {
   const { storage } = await openTestStorage();
   const runs = new RunStore(storage);
-  const steps = [{ type: "agent", name: "a", prompt: "A secret" }] as const;
-  const automation: StoredAutomation = {
-    ...{ number: 0, id: "a", name: "Review", state: "active", problem: null, anchor: 0, nextAt: null, secrets: null, sessionId: null },
-    definition: { steps, session: "new", overlap: "skip", catchUp: "one", timeoutMinutes: 1, report: "never", triggers: [] },
-    ...{ createdBy: "ada", createdAt: 0, updatedAt: 0, version: 1 },
-  };
-  await storage.transact(ACME, insertAutomation(automation, 1, BY_GATEWAY));
-  await storage.transact(ACME, addRun(automation, { id: "r", cause: "user", plannedAt: 1 }, 1));
-  expect((await runs.read("acme", "r"))?.definition.steps).toEqual(steps);
+  await storage.transact(ACME, insertAutomation(AUTOMATION, 1, BY_GATEWAY));
+  await storage.transact(ACME, addRun(AUTOMATION, { id: "r", cause: "user", plannedAt: 1 }, 1));
+  expect((await runs.read("acme", "r"))?.definition.steps).toEqual(STEPS);
   const job = runJob({ now: () => 5 } as unknown as RunJobOptions);
   await storage.transact(ACME, job.givenUp?.({ runId: "r", automationId: "a" }, { userId: "ada" } as Job, "dead") ?? []);
   const run = await runs.read("acme", "r");
   expect(run).toMatchObject({ status: "failed", endedAt: 5, error: { code: "INTERNAL" } });
-  expect(run).toMatchObject({ keepsInput: true, definition: automation.definition });
+  expect(run).toMatchObject({ keepsInput: true, definition: AUTOMATION.definition });
   const told = await storage.query(ACME, "SELECT user_id FROM jobs WHERE type = 'notification.notify'", []);
   expect(told).toEqual([{ user_id: "ada" }]);
 });
@@ -56,4 +56,11 @@ test("deleting an automation withdraws its question, and the audit has neither p
   const { body } = await acme.call<AuditPage>("GET", `/api/v1/audit?subject=automations/${id}`);
   expect(JSON.stringify(body)).toContain("decide");
   expect(JSON.stringify(body)).not.toContain("secret plan");
+});
+
+test("read-only fields that an earlier release has stored in a definition are not read", async () => {
+  const { storage } = await openTestStorage();
+  const definition = { ...AUTOMATION.definition, id: "original", webhookUrl: "https://gateway.example/hooks/secret" };
+  await storage.transact(ACME, insertAutomation({ ...AUTOMATION, definition }, 1, BY_GATEWAY));
+  expect((await new AutomationStore(storage).read("acme", "a"))?.definition).toEqual(AUTOMATION.definition);
 });
