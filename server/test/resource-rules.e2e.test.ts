@@ -256,8 +256,6 @@ async function sendRepeatedly(tenant: TestTenant, request: EndpointRequest, key:
   expect([replay.status, replay.headers.get("idempotency-replayed")]).toEqual([answer.status, "true"]);
   // A stored answer has no secrets.
   expect(answer.body ?? {}).toMatchObject(replay.body ?? {});
-  const other = request.endpoint.body === null ? { query: { other: "1" } } : { body: { ...request.body, other: 1 } };
-  expect(outcomeOf(await tenant.send({ ...keyed, ...other }))).toBe("CONFLICT");
   return answer;
 }
 

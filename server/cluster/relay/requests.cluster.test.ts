@@ -17,7 +17,7 @@ test("a relayed request is answered as a direct one, counts once against the lim
   turn.output.text("é".repeat(200_000));
   turn.complete();
   await direct.next("turn_complete");
-  const conflict = await call(other, BOB, "PATCH", path, { name: "second" }, { ...headers, "if-match": '"7"' });
+  const conflict = await call(other, BOB, "PATCH", path, { name: "second" }, { "x-request-id": "request-1", "if-match": '"7"' });
   expect(conflict.body).toMatchObject({ status: 409, code: "VERSION_CONFLICT", instance: "request-1" });
   expect((await call(other, BOB, "PATCH", path, { name: "second" })).status).toBe(429);
   expect((await call(owner, BOB, "PATCH", path, { name: "second" })).status).toBe(429);
