@@ -12,7 +12,7 @@ test("the waits for a landing and a review return while their agent asks, and co
   const findings = [{ path: "hello.mjs", severity: "high", claim: "It is rude." }];
   await writeFile(AGENTS_FILE, JSON.stringify({ critic: { ...SHELL_AGENT, env: { SCRIPT: `echo '${JSON.stringify({ findings })}'` } } }));
   const rest = new RestClient({ url: (await GatewayProcess.start({ AGENTS_FILE })).url });
-  const folder = { kind: "folder", location: await createRepository(), testCommand: "true" } as const;
+  const folder = { kind: "folder", location: await createRepository({ "tests/all.sh": "true\n" }), testCommand: "true" } as const;
   const source = { repositoryId: (await rest.repositories.create({ body: folder })).body.id };
   expect((await rest.repositories.wait(source)).body.state).toBe("ready");
   const create = async () => (await rest.sessions.create({ body: { agentType: "coding-agent", source } })).body.id;
