@@ -1,12 +1,23 @@
 """Clients that outlive an `asyncio.run`."""
 
 import asyncio
+import gc
+from collections.abc import Iterator
 
 import pytest
 
 from diminuendo import ClosedError, ConcordanceClient, ConfigClient, GatewayClient, RestClient
 
 from .testing.processes import ConcordanceProcess, GatewayProcess
+
+pytestmark = pytest.mark.filterwarnings("ignore::ResourceWarning")
+
+
+@pytest.fixture(autouse=True)
+def collect_sockets() -> Iterator[None]:
+    """A loop that ends while an open client is busy can leave a socket to the garbage collector."""
+    yield
+    gc.collect()
 
 
 def test_a_rest_client_works_in_each_loop(gateway: GatewayProcess) -> None:
