@@ -31,6 +31,9 @@ const SOURCES = globSync(join(import.meta.dirname, "../**/*.ts"))
 /** Fields whose name means something else in the response: the session of an attempt or its comparison, and the name that confirms a purge. */
 const HOMONYMS: ReadonlySet<string> = new Set(["Comparisons.feedback sessionId", "Comparisons.keep sessionId", "Tenants.purge name"]);
 
+/** An estimate takes the attempts of a comparison as they are. */
+const UNUSED: Readonly<Record<string, string[]>> = { "Comparisons.estimate": ["NewAttempt.settings is never read"] };
+
 const tenantFor = shareTenants();
 
 /** Returns the query parameters for the handler. `roomToken` is a credential, which never has to reach it. */
@@ -125,7 +128,7 @@ async function ignoredByMessage(message: MessageModel): Promise<string[]> {
 }
 
 test.each(ENDPOINTS.filter((one) => one.body !== null || queryOf(one).length > 0))("$key ignores no field", async (endpoint) => {
-  expect(await ignoredByEndpoint(endpoint)).toEqual([]);
+  expect(await ignoredByEndpoint(endpoint)).toEqual(UNUSED[endpoint.key] ?? []);
 });
 
 test.each(GATEWAY.messages.filter((one) => Object.keys(ownFields(one)).length > 0))("$type ignores no field", async (message) => {

@@ -62,7 +62,7 @@ async function rewindable(tenant: FixtureTenant) {
 }
 
 async function restorable(tenant: FixtureTenant) {
-  return { ...(await written(tenant)), body: { path: FILE, iteration: 1 } };
+  return { path: (await written(tenant)).path, body: { path: FILE, iteration: 1 } };
 }
 
 export default {

@@ -63,6 +63,16 @@ test("a message that is rejected reaches no handler, and only a lack of permissi
   expect(add.mock.calls).toEqual([[{ membership: viewer, address: "127.0.0.1", correlationId: "c1", action: "delete_session" }]]);
 });
 
+test("a member who has lost the permission gets no stored reply", async () => {
+  const handleOnce = vi.fn(async () => '{"type":"session_deleted"}');
+  const { sent, receive } = open({ handleOnce });
+  const repeated = { ...DELETE, idempotencyKey: "k" };
+  expect(await receive(repeated, { membership: new Member("ada", "acme", "", "viewer") })).toBe("FORBIDDEN");
+  expect(handleOnce).not.toHaveBeenCalled();
+  expect(await receive(repeated)).toBe("ok");
+  expect(sent.at(-1)).toEqual({ type: "session_deleted", ref: "r1" });
+});
+
 test("a session counts a request while it runs, and callbacks follow the reply or the failure", async () => {
   const { session, handle, sent, receive } = open();
   const seen: number[][] = [];
