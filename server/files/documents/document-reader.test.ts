@@ -58,7 +58,7 @@ test("a PDF has its pages, and names those without text", async () => {
   expect(await extract(pdf, 11)).toMatchObject({ text: "[Page 1]\nOn", isCut: true });
 });
 
-test("a Word file has its numbers, changes, tables and footnotes", async () => {
+test("a Word file has its numbers, changes, tables, notes, headers and footers", async () => {
   const clause = (content: string) => `<w:p><w:pPr><w:numPr><w:numId w:val="1"/></w:numPr></w:pPr>${content}</w:p>`;
   const docx = await docxOf(
     `${clause(`${run("Rent ")}<w:del><w:r><w:delText>800</w:delText></w:r></w:del><w:ins>${run("900")}</w:ins>`)}
@@ -68,9 +68,20 @@ test("a Word file has its numbers, changes, tables and footnotes", async () => {
       numbering: `<w:numbering><w:abstractNum w:abstractNumId="0"><w:lvl w:ilvl="0"><w:numFmt w:val="upperRoman"/><w:lvlText w:val="%1."/>
         </w:lvl></w:abstractNum><w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num></w:numbering>`,
       footnotes: `<w:footnotes><w:footnote w:id="0"/><w:footnote w:id="1"><w:p>${run("A year")}</w:p></w:footnote></w:footnotes>`,
+      comments: `<w:comments><w:comment w:id="0" w:author="Ada"><w:p>${run("Too high")}</w:p></w:comment></w:comments>`,
+      header: `<w:hdr><w:p>${run("Draft")}</w:p></w:hdr>`,
+      footer: `<w:ftr><w:p>${run("Acme")}</w:p></w:ftr>`,
     },
   );
-  expect(await linesOf(docx)).toEqual(["I. Rent {--800--}{++900++}", "II. Term[footnote 1]", "| | A & B |", "[footnote 1]: A year"]);
+  expect(await linesOf(docx)).toEqual([
+    "I. Rent {--800--}{++900++}",
+    "II. Term[footnote 1]",
+    "| | A & B |",
+    "[footnote 1]: A year",
+    "[comment 0, Ada]: Too high",
+    "[Header] Draft",
+    "[Footer] Acme",
+  ]);
 });
 
 test("an Excel file has its sheets, dates, formulas and distant cells", async () => {

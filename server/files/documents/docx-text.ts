@@ -29,7 +29,13 @@ const MAX_LIST_LEVEL = 8;
 const MAX_STYLE_INHERITANCE = 10;
 const ROMAN = ["", "i", "ii", "iii", "iv", "v", "vi", "vii", "viii", "ix"];
 
-/** Reads a Word file as text that resembles Markdown. */
+/**
+ * Reads a Word file as text that resembles Markdown.
+ *
+ * Libraries lose content that the reference promises. `mammoth` 1.13 and `word-extractor` 1.0 drop deleted text and list numbers, and do
+ * not mark insertions. `mammoth` also drops headers and footers, and unpacks whole parts outside the heap that the thread limits: a ZIP
+ * bomb of 750 kB takes 2 GiB.
+ */
 export async function readDocx(office: OfficePackage, main: string, collector: TextCollector): Promise<void> {
   const related = await office.relationships(main);
   const numbering = new DocxNumbering();
