@@ -100,6 +100,10 @@ test("content that cannot be read is reported, and the rest is kept", async () =
   const failed = (text: string, problem: string) => ({ text, problems: [expect.stringContaining(problem)] });
   expect(await extract(Buffer.from("%PDF-1.7\n1 0"))).toMatchObject(failed("", "damaged"));
   expect(await extract(await docxOf(`<w:p>${run("Start")}</w:tbl>`))).toMatchObject(failed("Start", "damaged"));
+  const truncated = await xlsxOf('<sheets><sheet name="Rent" r:id="first"/></sheets>', {
+    first: "<worksheet><row><c><v>900</v></c></row>",
+  });
+  expect(await extract(truncated)).toMatchObject(failed("# Rent\nA1: 900", "damaged"));
   expect(await extract(Buffer.from("d0cf11e0a1b11ae1", "hex"))).toMatchObject(failed("", "password"));
   expect(await extract(Buffer.concat([Buffer.from("Grüße"), Buffer.from([0xff])]))).toMatchObject(failed("Grüße\ufffd", "not valid"));
   const ofSize = (size: number) => reader.extract({ ...bufferSource(pdfOf("One")), size });

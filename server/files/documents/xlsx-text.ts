@@ -16,7 +16,17 @@ interface SharedTables {
   readonly styles: readonly NumberWriter[];
 }
 
-/** Reads an Excel file: a line for each row that has content. A cell has its address unless it directly follows another. */
+/**
+ * Reads an Excel file: a line for each row that has content. A cell has its address unless it directly follows another.
+ *
+ * Libraries lose content that the reference promises, or accept damaged files:
+ *
+ * - `read-excel-file` 9.3 drops formulas and comments.
+ * - SheetJS 0.20 and `hucre` 1.0 report no error for a truncated sheet.
+ * - `exceljs` 4.4 reports no error for a missing sheet, and fails on the comments that openpyxl writes.
+ * - `@borgar/xlsx-convert` 5.14 runs out of memory on 100,000 rows. It also unpacks whole parts outside the heap that the thread limits:
+ *   a ZIP bomb of 720 kB takes 3 GiB.
+ */
 export async function readXlsx(office: OfficePackage, main: string, collector: TextCollector): Promise<void> {
   const related = await office.relationships(main);
   const sheets: Attributes[] = [];
