@@ -58,13 +58,10 @@ test("the second authority of a bundle is trusted, also through an intermediate 
   expect(files.current.expiresAt.authority).toBe(expiry(otherRoot));
 });
 
-test.each<[string, (pem: string) => string | Buffer]>([
-  ["of Windows", (pem) => Buffer.from(`\ufeff${pem.replaceAll("\n", "\r\n")}`, "utf16le")],
-  ["with a title and indentation", (pem) => `Bag Attributes\n${pem}`.replaceAll("\n", "\n  ")],
-  ["with both the key and the certificate", (pem) => pem + second.key],
-])("files %s are read", async (_, saved) => {
+test("a file may have both the key and the certificate", async () => {
   const { swap, reload } = await mounted();
-  await swap({ cert: saved(second.cert), key: saved(second.key), ca: saved(root.cert) });
+  const both = `Bag Attributes\n${second.cert}\n${second.key}`;
+  await swap({ cert: both, key: both });
   expect(await reload()).toEqual([expiry(second), false]);
 });
 
@@ -75,6 +72,7 @@ test.each<[string, Changes]>([
   ["--tls-cert has no certificate", { cert: "" }],
   ["--tls-ca has an incomplete", { ca: root.cert + otherRoot.cert.slice(0, 100) }],
   ["--tls-ca has a damaged", { ca: root.cert + otherRoot.cert.replace("MII", "AAA") }],
+  ["--tls-ca has a damaged or indented", { ca: root.cert + otherRoot.cert.replaceAll("\n", "\n  ") }],
   ["not trusted", foreign],
   ["has expired", await createCertificate(root, { days: -1 })],
   ["not valid for 127.0.0.1", await createCertificate(root, { ip: "127.0.0.2" })],

@@ -1,22 +1,33 @@
-import { X509Certificate } from "node:crypto";
+import { createPrivateKey, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 
-const BLOCK = /-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \1-----/g;
+const BLOCK = /-----BEGIN ([A-Z0-9 ]+)-----[^-]*-----END \1-----/g;
 
-/** Returns the certificates of a PEM file. @throws Error that explains what the file has instead */
+/**
+ * Returns the certificates of a PEM file. The file is split here, because `X509Certificate` reads only the first one, and TLS silently
+ * skips those that it cannot read.
+ *
+ * @throws Error that explains what the file has instead
+ */
 export function certificatesIn(bytes: Buffer): string {
-  const blocks = blocksIn(bytes, "CERTIFICATE");
+  const text = bytes.toString();
+  if (/-----(BEGIN|END)/.test(text.replace(BLOCK, ""))) throw new Error("has an incomplete PEM block");
+  const blocks = [...text.matchAll(BLOCK)].filter(([, label]) => label?.endsWith("CERTIFICATE"));
+  if (blocks.length === 0) throw new Error("has no certificate in PEM format");
   try {
-    return blocks.map((block) => new X509Certificate(block).toString()).join("");
+    return blocks.map(([block]) => new X509Certificate(block).toString()).join("");
   } catch {
-    throw new Error("has a damaged certificate");
+    throw new Error("has a damaged or indented certificate");
   }
 }
 
-/** Returns the private key of a PEM file. @throws Error that explains what the file has instead */
+/** Returns the private key of a PEM file. @throws Error that explains what the file lacks */
 export function privateKeyIn(bytes: Buffer): string {
-  if (/[ ,]ENCRYPTED/.test(textOf(bytes))) throw new Error("has a key with a passphrase");
-  return blocksIn(bytes, "PRIVATE KEY").join("");
+  try {
+    return createPrivateKey(bytes).export({ type: "pkcs8", format: "pem" }).toString();
+  } catch {
+    throw new Error("has no private key in PEM format without a passphrase");
+  }
 }
 
 /** Completes a sentence about a PEM file that could not be read or parsed. */
@@ -43,20 +54,4 @@ export function followCertificates(file: string): () => string {
     }
     return certificates;
   };
-}
-
-/** OpenSSL silently skips blocks that are indented or incomplete, so they are found here and written in the standard form. */
-function blocksIn(bytes: Buffer, kind: string): string[] {
-  const text = textOf(bytes);
-  if (/-----(BEGIN|END)/.test(text.replace(BLOCK, ""))) throw new Error("has an incomplete PEM block");
-  const blocks = [...text.matchAll(BLOCK)].filter(([, label]) => label?.endsWith(kind));
-  if (blocks.length === 0) throw new Error(`has no ${kind.toLowerCase()} in PEM format`);
-  return blocks.map(
-    ([, label, body = ""]) => `-----BEGIN ${label}-----\n${body.replace(/\s/g, "").replace(/.{1,64}/g, "$&\n")}-----END ${label}-----\n`,
-  );
-}
-
-/** PEM is ASCII, so dropping zero bytes also decodes the UTF-16 that PowerShell writes. */
-function textOf(bytes: Buffer): string {
-  return bytes.toString().replaceAll("\0", "");
 }

@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useId, useState } from "preact/hooks";
 import { Choice, entriesOf } from "../ui/fields.tsx";
 import { Field } from "../ui/form.tsx";
 import { type IntegrationDialogProps, SecretField, ServiceDialog, SettingField } from "./service-dialog.tsx";
@@ -44,10 +44,33 @@ export function GithubDialog(properties: IntegrationDialogProps): JSX.Element {
             <li>Under “Install App”, install it on the repositories that agents work on.</li>
           </ol>
           <Field name="appId" label="App ID or client ID" defaultValue={integration.appId} autoComplete="off" />
-          <SecretField integration={ofWay} name="privateKey" label="Private key" hint="The content of the .pem file." />
+          <PrivateKeyField isStored={ofWay.connected} />
         </>
       )}
       <SettingField integration={integration} name="url" label="URL of the API" hint="Only for an installation of your own." />
     </ServiceDialog>
+  );
+}
+
+/** A field for a PEM file. A password field would remove its line breaks. */
+function PrivateKeyField({ isStored }: { readonly isStored: boolean }): JSX.Element {
+  const id = useId();
+  return (
+    <div class="field">
+      <label for={id}>Private key</label>
+      <textarea
+        id={id}
+        name="privateKey"
+        class="input mono"
+        rows={3}
+        required={!isStored}
+        autoComplete="off"
+        spellcheck={false}
+        aria-describedby={`${id}-hint`}
+      />
+      <span id={`${id}-hint`} class="soft hint">
+        The content of the .pem file.{isStored && " Leave it empty to keep the stored one."}
+      </span>
+    </div>
   );
 }

@@ -51,7 +51,7 @@ export function ServiceDialog({ integration, steps, children, onDone, onClose }:
 
 interface SecretFieldProps {
   readonly integration: Integration;
-  readonly name: "token" | "privateKey" | "appToken" | "signingSecret";
+  readonly name: "token" | "appToken" | "signingSecret";
   readonly label: string;
   readonly hint?: string;
   readonly required?: boolean;

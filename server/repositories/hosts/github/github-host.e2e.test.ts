@@ -1,8 +1,8 @@
+import { createPrivateKey } from "node:crypto";
 import { expect, test } from "vitest";
 import { outcomeOf } from "../../../core/request/testing/access-checks.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { AppLogin } from "./app/app-login.ts";
-import { readPrivateKey } from "./app/private-key.ts";
 import { type AskGithub, GithubClient } from "./github-client.ts";
 import { GithubHost } from "./github-host.ts";
 import type { Answer } from "./testing/mock-github-answers.ts";
@@ -176,7 +176,7 @@ test("an App changes to the installation of a repository's new owner", async () 
   const { github, repository, pull } = await start();
   const app = new MockGithubApp(github);
   for (const owner of ["acme", "globex"]) app.install(owner, ["website"]);
-  const key = readPrivateKey(GITHUB_APP.privateKey);
+  const key = createPrivateKey(GITHUB_APP.privateKey);
   const login = new AppLogin({ appId: GITHUB_APP.appId, key, apiUrl: github.apiUrl, networks: LOOPBACK, now: Date.now });
   const ask: AskGithub = (request) => login.ask({ owner: "acme", name: "website" }, request);
   const host = new GithubHost(ask, ask, "acme/website", LOOPBACK);

@@ -1,7 +1,8 @@
 import type { Connection, Integration } from "../../../core/modules/integration.ts";
 import { GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { AppLogin } from "./app/app-login.ts";
-import { readPrivateKey } from "./app/private-key.ts";
+import { checkedPrivateKey } from "./app/private-key.ts";
+import { storedPrivateKey } from "./app/stored-key.ts";
 import { GITHUB_API, type GithubRequest } from "./github-client.ts";
 import type { GithubLogin, ReadPage, RejectedGitRequest, Repository } from "./github-login.ts";
 import { TokenLogin } from "./github-login.ts";
@@ -38,6 +39,7 @@ export class GithubIntegration implements Integration {
   mergeSecrets({ settings: { appId }, secrets: given }: Connection, stored: Connection["secrets"]): Connection["secrets"] {
     if (appId === undefined && given.privateKey !== undefined) throw invalidField("/appId", "is required with privateKey");
     if (appId !== undefined && given.token !== undefined) throw invalidField("/token", "must be omitted with appId");
+    if (given.privateKey !== undefined) return { privateKey: checkedPrivateKey(given.privateKey) };
     const field = appId === undefined ? "token" : "privateKey";
     const secret = given[field] ?? stored[field];
     if (secret !== undefined) return { [field]: secret };
@@ -133,7 +135,7 @@ export class GithubIntegration implements Integration {
     const { token = "", privateKey = "" } = connection.secrets;
     const apiUrl = apiUrlOf(connection);
     if (appId === undefined) return new TokenLogin({ token, apiUrl }, this.#networks);
-    return new AppLogin({ appId, key: readPrivateKey(privateKey), apiUrl, networks: this.#networks, now: this.#now });
+    return new AppLogin({ appId, key: storedPrivateKey(privateKey), apiUrl, networks: this.#networks, now: this.#now });
   }
 }
 

@@ -45,7 +45,7 @@ test("an App is connected by either ID, and a wrong connection names its field a
   const other = generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey.export({ type: "pkcs1", format: "pem" });
   for (const [field, body] of [
     ["privateKey", { appId, privateKey: other }],
-    ["privateKey", { appId, privateKey: "key" }],
+    ["privateKey", { appId, privateKey: privateKey.replaceAll("\n", "") }],
     ["appId", { appId: "7" }],
     ["appId", { privateKey }],
     ["token", { appId, token: GITHUB_TOKEN }],

@@ -25,7 +25,10 @@ export interface FoundInstallation {
   readonly suspended_at: string | null;
 }
 
-/** The installation of an App for one owner, with its token. */
+/**
+ * The installation of an App for one owner, with its token. `@octokit/auth-app` does not fit: it keeps a token for 59 minutes whatever its
+ * expiry, so that it may hand git one that ends during a push, and it has no token when a renewal fails during an outage.
+ */
 export class Installation {
   /** Asks with the latest result of `token`. It outlives tokens, because rate limits belong to the installation. */
   readonly #client: GithubClient;
