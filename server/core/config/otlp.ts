@@ -21,6 +21,9 @@ export interface BatchSettings {
 /**
  * Configuration of OTLP. Addresses, headers, timeouts, compression and certificates are only checked here; the exporters read them from
  * the environment.
+ *
+ * The rest is read here, because of the libraries only `@opentelemetry/sdk-node` reads it. That package installs another 10 MiB, replaces
+ * invalid values by defaults, and gives the exporters that it creates neither the gateway's rules for proxies nor its metrics.
  */
 export interface OtlpConfig {
   /** The enabled signals with their protocol. */
@@ -91,11 +94,7 @@ export function readOtlp(variables: OtelVariables): OtlpConfig | null {
 /** Returns the protocol of a signal; null if it is disabled. A signal is enabled by an address or by the exporter `otlp`. */
 function readSignal(variables: OtelVariables, signal: Signal): OtlpProtocol | null {
   const own = `${PREFIX}_${signal.toUpperCase()}`;
-  for (const prefix of [PREFIX, own]) {
-    variables.pairs(`${prefix}_HEADERS`);
-    variables.integer(`${prefix}_TIMEOUT`, 1);
-    variables.oneOf(`${prefix}_COMPRESSION`, ["none", "gzip"], "none");
-  }
+  for (const prefix of [PREFIX, own]) checkExporter(variables, prefix);
   const addresses = [variables.url(`${own}_ENDPOINT`), variables.url(`${PREFIX}_ENDPOINT`)];
   // `prometheus` is valid: `/metrics` is always available.
   const exporters = signal === "metrics" ? (["otlp", "none", "prometheus"] as const) : (["otlp", "none"] as const);
@@ -106,6 +105,16 @@ function readSignal(variables: OtelVariables, signal: Signal): OtlpProtocol | nu
   if (chosen.length > 0 && !chosen.includes("otlp")) return null;
   const protocol = variables.oneOf(protocolName, PROTOCOLS, "http/json");
   return chosen.length > 0 || addresses.some((address) => address !== undefined) ? protocol : null;
+}
+
+/** Rejects the values that an exporter would ignore or cut. */
+function checkExporter(variables: OtelVariables, prefix: string): void {
+  const [headers, compression] = [`${prefix}_HEADERS`, `${prefix}_COMPRESSION`];
+  variables.pairs(headers);
+  if (variables.text(headers)?.includes(";")) variables.reportProblem(headers, "must have %3B in place of each semicolon");
+  variables.integer(`${prefix}_TIMEOUT`, 1);
+  const method = variables.text(compression)?.trim() ?? "none";
+  if (method !== "none" && method !== "gzip") variables.reportProblem(compression, "must be none or gzip, in lower case");
 }
 
 function readSampler(variables: OtelVariables): OtlpConfig["sampler"] {

@@ -43,7 +43,8 @@ test.each<[Record<string, string>, string]>([
   [{ OTEL_TRACES_SAMPLER: "traceidratio", OTEL_TRACES_SAMPLER_ARG: "2" }, "OTEL_TRACES_SAMPLER_ARG: must be a number from 0 to 1."],
   [{ OTEL_EXPORTER_OTLP_HEADERS: "secret" }, "OTEL_EXPORTER_OTLP_HEADERS: must be like key=value,key=value, with percent-encoded values."],
   [{ OTEL_EXPORTER_OTLP_TIMEOUT: "10s" }, "OTEL_EXPORTER_OTLP_TIMEOUT: must be an integer from 1 to 2147483647."],
-  [{ OTEL_EXPORTER_OTLP_COMPRESSION: "zstd" }, 'OTEL_EXPORTER_OTLP_COMPRESSION: does not support "zstd". Use none, gzip.'],
+  [{ OTEL_EXPORTER_OTLP_HEADERS: "cookie=a;b" }, "OTEL_EXPORTER_OTLP_HEADERS: must have %3B in place of each semicolon."],
+  [{ OTEL_EXPORTER_OTLP_COMPRESSION: "GZIP" }, "OTEL_EXPORTER_OTLP_COMPRESSION: must be none or gzip, in lower case."],
   [{ OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: "localhost:4317" }, "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: must be an http or https URL."],
   [
     { OTEL_BSP_MAX_QUEUE_SIZE: "10", OTEL_BSP_MAX_EXPORT_BATCH_SIZE: "11" },

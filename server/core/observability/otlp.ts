@@ -110,7 +110,10 @@ async function logExporter(protocol: OtlpProtocol): Promise<LogRecordExporter> {
   return new OTLPLogExporter(proxyOptions("LOGS"));
 }
 
-/** Returns the options for the operator's proxy. An exporter that is given an agent no longer reads the certificates. */
+/**
+ * Returns the options for the operator's proxy, with the gateway's exceptions such as loopback. An exporter that is given an agent no
+ * longer reads the certificates.
+ */
 function proxyOptions(signal: "TRACES" | "METRICS" | "LOGS"): { httpAgentOptions?: (protocol: string) => Promise<Agent> } {
   if (!hasProxy(process.env)) return {};
   const read = async (name: string) => {
