@@ -6,15 +6,15 @@ import fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { IgnoreRules } from "./ignore-rules.ts";
 
-const FILES = ["a/a/b", "a/b/a", "a/ab", "b", "ab/1", "A1", "ü", "a ", "#a", "!", "*", "]", "-"];
-const NAMES = String.raw`a a a b ** ** * a* *b ? ?? [a-b] [!a] [^a]* []] [a-] [b-a] [[:upper:]]1 [a ü \* \#a #a \! *a*`.split(" ");
+const FILES = ["a/a/b", "a/b/a", "a/ab", "b", "ab/1", "A1", "ü", "à", "a ", "b /a", "#a", "!", "*", "]", "-"];
+const NAMES = String.raw`a a a b ** ** * a* *b ? ?? [a-b] [!a] [^a]* []] [a-] [b-a] [[:upper:]]1 [a ü à A* \* \#a #a \! *a*`.split(" ");
 
 test("rules ignore the same files as in git", async () => {
   const line = fc
     .tuple(
       fc.constantFrom("", "", "/", "!"),
       fc.array(fc.constantFrom(...NAMES), { minLength: 1, maxLength: 3 }),
-      fc.constantFrom("", "", "", "/", " ", "\\ ", "\r", "\\"),
+      fc.constantFrom("", "", "", "/", "/ ", " /", "\\ /", " ", "\\ ", "\r", "\\"),
     )
     .map(([start, names, end]) => `${start}${names.join("/")}${end}\n`);
   const texts = fc.sample(fc.array(line, { minLength: 1, maxLength: 5 }), { seed: 1, numRuns: process.env["FULL"] ? 3000 : 200 });
@@ -33,6 +33,13 @@ test("rules ignore the same files as in git", async () => {
     const rules = await IgnoreRules.parse(lines.join(""));
     for (const file of FILES) expect(await rules.ignores(file), JSON.stringify([lines, file])).toBe(ignored.has(`${index}/${file}`));
   }
+});
+
+test("a pattern for a folder does not decide on its content, because another file may include the folder again", async () => {
+  const rules = await IgnoreRules.parse(`build/\n*.log\n${"# comment\n".repeat(500)}!keep.log\n${"a".repeat(64_000)}`);
+  const files = ["build/a", "build/a.log", "build/keep.log", "build"];
+  expect(await Promise.all(files.map((path) => rules.test(path, false)))).toEqual([null, true, false, null]);
+  expect([await rules.test("build", true), await rules.test("build/a", true)]).toEqual([true, null]);
 });
 
 test("repeated wildcards do not take exponential time", async () => {

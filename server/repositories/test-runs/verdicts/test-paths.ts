@@ -1,5 +1,6 @@
+import { toBytePath } from "../../../core/util/byte-path.ts";
 import { yieldIfBusy } from "../../../core/util/time-slice.ts";
-import { byteNames, matchesPattern, parsePattern } from "../../../files/workspace/ignore-rules.ts";
+import { compilePatterns } from "../../../files/workspace/ignore-rules.ts";
 
 const DEFAULT_TEST_PATHS: readonly string[] = [
   "test/",
@@ -39,14 +40,14 @@ const DEFAULT_TEST_PATHS: readonly string[] = [
  * Unlike in git, `!` can therefore exclude a file of an included folder. Without patterns, those of common layouts apply.
  */
 export function testPathMatcher(testPaths: readonly string[] = []): (path: string) => boolean {
-  const patterns = (testPaths.length > 0 ? testPaths : DEFAULT_TEST_PATHS).flatMap((line) => parsePattern(line) ?? []);
+  const patterns = (testPaths.length > 0 ? testPaths : DEFAULT_TEST_PATHS).map((line) => ({
+    isNegated: line.startsWith("!"),
+    // Without the negation, after which `#` and `!` are ordinary characters.
+    matcher: compilePatterns([toBytePath(line.replace(/^!(?=[#!])/, "\\").replace(/^!/, ""))]),
+  }));
   return (path) => {
-    const names = byteNames(path);
-    const prefixes = names.map((_, index) => names.slice(0, index + 1));
-    return (
-      patterns.findLast((pattern) => prefixes.some((prefix) => matchesPattern(pattern, prefix, prefix.length < names.length)))
-        ?.isNegated === false
-    );
+    const bytes = toBytePath(path);
+    return patterns.findLast(({ matcher }) => matcher.ignores(bytes))?.isNegated === false;
   };
 }
 
