@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { ExponentialBackoff, halfJitterGenerator, type IBackoffFactory } from "cockatiel";
 
 /** First and maximum delay of an exponential backoff. */
 export interface BackoffLimits {
@@ -6,22 +7,21 @@ export interface BackoffLimits {
   readonly maxMs: number;
 }
 
-/** Largest fraction by which a delay is shortened, so that those who failed together do not retry together. */
-const JITTER = 0.25;
-
-/** Exponential backoff with jitter: the delay doubles with each failure, up to a maximum. */
+/** The state of a retry loop. The delay doubles with each failure, up to a maximum, and jitter shortens it by up to a half. */
 export class Backoff {
-  readonly #limits: BackoffLimits;
-  #failures = 0;
+  readonly #first: IBackoffFactory<unknown>;
+  #next: IBackoffFactory<unknown>;
 
-  constructor(limits: BackoffLimits) {
-    this.#limits = limits;
+  constructor({ firstMs, maxMs }: BackoffLimits) {
+    this.#first = new ExponentialBackoff({ initialDelay: firstMs, maxDelay: maxMs, generator: halfJitterGenerator });
+    this.#next = this.#first;
   }
 
   /** Counts a failure, and returns the delay before the next attempt in ms. */
   next(): number {
-    const { firstMs, maxMs } = this.#limits;
-    return Math.ceil(Math.min(firstMs * 2 ** this.#failures++, maxMs) * (1 - JITTER * Math.random()));
+    const step = this.#next.next(undefined);
+    this.#next = step;
+    return step.duration;
   }
 
   /** Counts a failure, and waits until the next attempt is due. Rejects if the signal is aborted. */
@@ -31,6 +31,6 @@ export class Backoff {
 
   /** Starts again from the first delay, after a success. */
   reset(): void {
-    this.#failures = 0;
+    this.#next = this.#first;
   }
 }

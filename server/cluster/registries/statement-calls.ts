@@ -1,8 +1,8 @@
 import { hash } from "node:crypto";
+import { LRUCache } from "lru-cache";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { TransferredError } from "../../core/storage/fault.ts";
 import type { SqlValue, Statement } from "../../core/storage/requests.ts";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { PLATFORM_SCOPE } from "../database/tables/scopes.ts";
 import { fromStoredRow, type StatementKind, type Translation, toLiteral, toPostgres } from "./dialect.ts";
 
@@ -28,7 +28,10 @@ interface NamedStatement extends Translation {
 
 /** More than the source has. */
 const MAX_KNOWN = 4000;
-const KNOWN = { tenant: new BoundedMap<string, NamedStatement>(MAX_KNOWN), platform: new BoundedMap<string, NamedStatement>(MAX_KNOWN) };
+const KNOWN = {
+  tenant: new LRUCache<string, NamedStatement>({ max: MAX_KNOWN }),
+  platform: new LRUCache<string, NamedStatement>({ max: MAX_KNOWN }),
+};
 
 /** Converts the statements of one round trip to calls, and collects their texts. */
 export class StatementCalls {

@@ -1,9 +1,9 @@
 import type { IncomingHttpHeaders } from "node:http";
+import { LRUCache } from "lru-cache";
 import type { RouteRow } from "../../../generated/gateway/routes.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError, outcomeUnknown } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { type Peer, Unreachable } from "../../core/util/gateways.ts";
 import { relayedRun } from "../../features/ag-ui/run-stream.ts";
 import type { Authenticated } from "../../identity/people/access/open-access.ts";
@@ -35,7 +35,7 @@ export class RequestRelay {
   readonly #options: RequestRelayOptions;
   readonly #failures: RelayFailures;
   /** Whether the client has closed a stream, by the number of its request. */
-  readonly #closedByClient = new BoundedMap<number, Promise<boolean> | undefined>(MAX_CLOSED);
+  readonly #closedByClient = new LRUCache<number, Promise<boolean>>({ max: MAX_CLOSED });
   #serial = 0;
 
   constructor(options: RequestRelayOptions) {

@@ -1,3 +1,4 @@
+import { LRUCache } from "lru-cache";
 import { v7 as uuidv7 } from "uuid";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { PairedDevice, PairingLink } from "../../../generated/gateway/types.ts";
@@ -6,7 +7,6 @@ import { platformEvent } from "../../core/platform/platform-entry.ts";
 import { found } from "../../core/request/resource.ts";
 import { hashOfToken, newToken } from "../../core/security/tokens.ts";
 import { type Actor, BY_GATEWAY } from "../../core/storage/journal-entry.ts";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { replaceFile } from "../../core/util/durable-files.ts";
 import { readIfExists, syncPath } from "../../core/util/files.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
@@ -39,7 +39,7 @@ export class PairedDevices {
   readonly onRevoked = new Set<(id: string) => void | Promise<void>>();
   readonly #context: ModuleContext;
   /** Unused links by the hashes of their tokens. */
-  readonly #links = new BoundedMap<string, { origin: string; expiresAt: number }>(MAX_LINKS);
+  readonly #links = new LRUCache<string, { origin: string; expiresAt: number }>({ max: MAX_LINKS });
   readonly #writes = new SerialQueue();
   #state: PairingState = { devices: {}, work: {} };
 

@@ -1,6 +1,6 @@
+import { LRUCache } from "lru-cache";
 import { currentActor } from "../../core/request/call.ts";
 import type { Actor } from "../../core/storage/journal-entry.ts";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
 import type { Gateways } from "../../core/util/gateways.ts";
 import type { StoredChange } from "./store-connection.ts";
 
@@ -23,7 +23,7 @@ const KEPT_CHANGES = 2000;
  */
 export class ChangeActors {
   /** By namespace, key and version. */
-  readonly #known = new BoundedMap<string, Actor>(KEPT_CHANGES);
+  readonly #known = new LRUCache<string, Actor>({ max: KEPT_CHANGES });
   /** Writes in progress. The store may report a change before it responds. */
   readonly #running = new Map<string, Promise<unknown>>();
 

@@ -1,4 +1,4 @@
-import { BoundedMap } from "../../core/util/bounded-map.ts";
+import { LRUCache } from "lru-cache";
 
 /** An entry as clients see it. */
 export interface KnownEntry {
@@ -23,7 +23,6 @@ export interface CachedKey {
 interface Kept {
   readonly owner: object;
   readonly known: CachedKey;
-  readonly bytes: number;
 }
 
 /** Estimated overhead of a cached entry, in bytes. */
@@ -31,10 +30,10 @@ const OVERHEAD_BYTES = 200;
 
 /** Bounded LRU cache of entries, shared by all tenants. Each cached state belongs to an owner. */
 export class EntryCache {
-  readonly #kept: BoundedMap<string, Kept>;
+  readonly #kept: LRUCache<string, Kept>;
 
   constructor(maxEntries: number, maxBytes: number) {
-    this.#kept = new BoundedMap(maxEntries, { maxBytes, bytesOf: ({ bytes }) => bytes });
+    this.#kept = new LRUCache({ max: maxEntries, maxSize: maxBytes });
   }
 
   get size(): number {
@@ -43,28 +42,28 @@ export class EntryCache {
 
   /** Estimated size of the cache. */
   get bytes(): number {
-    return this.#kept.bytes;
+    return this.#kept.calculatedSize;
   }
 
   /** Returns the state of a key and marks it as used. */
   use(id: string): CachedKey | undefined {
-    return this.#kept.use(id)?.known;
+    return this.#kept.get(id)?.known;
   }
 
   /** Returns the state of a key without marking it as used. */
   peek(id: string): CachedKey | undefined {
-    return this.#kept.get(id)?.known;
+    return this.#kept.peek(id)?.known;
   }
 
   /** Caches the state of a key, and evicts the least recently used ones if the cache is full. */
   keep(id: string, known: CachedKey, owner: object): void {
     const text = known.entry === null ? "" : (JSON.stringify(known.entry.value) ?? "");
     const bytes = OVERHEAD_BYTES + (id.length + text.length) * 2;
-    this.#kept.set(id, { owner, known, bytes });
+    this.#kept.set(id, { owner, known }, { size: bytes });
   }
 
   /** Removes all states of an owner. */
   dropAll(owner: object): void {
-    for (const [id, kept] of this.#kept) if (kept.owner === owner) this.#kept.delete(id);
+    for (const [id, kept] of [...this.#kept]) if (kept.owner === owner) this.#kept.delete(id);
   }
 }

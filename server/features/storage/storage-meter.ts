@@ -1,8 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { LRUCache } from "lru-cache";
 import type { StorageOverview } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { type SessionBytes, totalOf } from "../../core/storage/data-folder/folder-sizes.ts";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
+import { cached } from "../../core/util/cached.ts";
 import { isResponsible } from "../../core/util/gateways.ts";
 import { countedSessions, createdBy } from "../../sessions/directory/counted-sessions.ts";
 import type { SessionKey } from "../../sessions/directory/owner-calls.ts";
@@ -33,7 +34,7 @@ export class StorageMeter {
   /** See `TenantSizes.reduced`. */
   readonly reduced: (request: SessionKey & { readonly bytes: SessionBytes }) => Promise<void>;
   readonly #options: StorageMeterOptions;
-  readonly #tenants = new BoundedMap<string, TenantSizes>(MAX_TENANTS);
+  readonly #tenants = new LRUCache<string, TenantSizes>({ max: MAX_TENANTS });
   readonly #totals = new Map<string, number>();
   readonly #onDisks: (request: ReportRequest) => Promise<(SizeReport | null)[]>;
   readonly #refresh: PacedRefresh;
@@ -51,7 +52,7 @@ export class StorageMeter {
 
   async #onThisDisk({ tenantId, userId }: ReportRequest): Promise<SizeReport> {
     const { storage } = this.#options;
-    const sizes = await this.#tenants.cached(tenantId, () => new TenantSizes(tenantId, this.#options));
+    const sizes = await cached(this.#tenants, tenantId, () => new TenantSizes(tenantId, this.#options));
     const local = await storage.files.sessions.withLocalFolder(await countedSessions(storage, tenantId));
     // The limit applies to the sums of all disks.
     return sizes.report(local, userId, local.length);

@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { Readable } from "node:stream";
+import { LRUCache } from "lru-cache";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ResumableUpload } from "../../../generated/gateway/types.ts";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
@@ -8,7 +9,6 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { UploadBytes, UploadKey } from "../../core/storage/file-store/upload-bytes.ts";
 import type { Statement } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { ALONE, type Gateways } from "../../core/util/gateways.ts";
 import type { Queue } from "../../core/util/queues.ts";
 import { withIdleTimeout } from "../../core/util/streams.ts";
@@ -52,7 +52,7 @@ export class ResumableUploads {
   readonly #gateways: Gateways;
   readonly #partial: UploadBytes;
   /** By the ID of the upload. */
-  readonly #summaries = new BoundedMap<string, ContentSummary>(KEPT_SUMMARIES);
+  readonly #summaries = new LRUCache<string, ContentSummary>({ max: KEPT_SUMMARIES });
   /** Changes, by `uploadKey`. */
   readonly #changes: Queue;
   /** Interrupts the latest request of an upload at this gateway, by `uploadKey`. */

@@ -1,8 +1,8 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
+import { LRUCache } from "lru-cache";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { PathMatches } from "../../../generated/gateway/types.ts";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { OpenFolder } from "../../core/util/open-folder.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { IgnoredFolders } from "./ignored-folders.ts";
@@ -27,11 +27,11 @@ const CONCURRENT_FOLDERS = 16;
 
 /** Searches lists of paths. Keeps the index of a long list for some seconds, because clients search again with each key. */
 export class PathSearch {
-  readonly #indexes = new BoundedMap<string, Promise<PathIndex>>(MAX_KEPT_INDEXES);
+  readonly #indexes = new LRUCache<string, Promise<PathIndex>>({ max: MAX_KEPT_INDEXES });
 
   /** @param key identifies the result of `list` */
   async find(key: string, query: string, list: () => Promise<readonly string[]>): Promise<PathMatches> {
-    return (await (this.#indexes.use(key) ?? this.#build(key, list))).find(query);
+    return (await (this.#indexes.get(key) ?? this.#build(key, list))).find(query);
   }
 
   #build(key: string, list: () => Promise<readonly string[]>): Promise<PathIndex> {

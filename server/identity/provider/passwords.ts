@@ -1,5 +1,5 @@
 import { createHmac, randomBytes } from "node:crypto";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
+import { LRUCache } from "lru-cache";
 import type { Accounts } from "./store/account-store.ts";
 
 /** Minimum length of a password that is the only factor, as NIST SP 800-63B requires it. */
@@ -58,7 +58,7 @@ async function loadBreached(): Promise<ReadonlySet<string>> {
 export class WrongPasswords {
   readonly #accounts: Accounts;
   readonly #key = randomBytes(32);
-  readonly #wrong = new BoundedMap<string, true>(MAX_WRONG_PASSWORDS);
+  readonly #wrong = new LRUCache<string, true>({ max: MAX_WRONG_PASSWORDS });
   /** Fingerprints of the attempts that are being checked. */
   readonly #checked = new WeakMap<Request, string>();
 
@@ -73,7 +73,7 @@ export class WrongPasswords {
     const attempt = JSON.stringify([email, password, await this.#accounts.query(sql, email)]);
     const fingerprint = createHmac("sha256", this.#key).update(attempt).digest("base64");
     this.#checked.set(request, fingerprint);
-    return this.#wrong.use(fingerprint) === true;
+    return this.#wrong.get(fingerprint) === true;
   }
 
   /** Notes that the password of a request was wrong. */

@@ -1,5 +1,5 @@
 import { unescape as decode } from "node:querystring";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
+import { LRUCache } from "lru-cache";
 import type { CounterIncrement, WindowCount } from "../../core/util/gateways.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { OAUTH_PATHS } from "./protocol.ts";
@@ -64,7 +64,11 @@ const TOO_MANY = { code: "RATE_LIMITED", message: "Too many requests. Try again 
  */
 export class RateLimits {
   readonly #options: RateLimitsOptions;
-  readonly #counts = new BoundedMap<string, { readonly count: number; readonly end: number }>(MAX_COUNTS);
+  /** Limited by size, because `max` allocates all slots at the start. */
+  readonly #counts = new LRUCache<string, { readonly count: number; readonly end: number }>({
+    maxSize: MAX_COUNTS,
+    sizeCalculation: () => 1,
+  });
   readonly #passwords = new SerialQueue();
   /** Number of passwords that are being checked or wait, by key. */
   readonly #waiting = new Map<string, number>();
@@ -150,7 +154,7 @@ export class RateLimits {
 
   /** Returns the count of this gateway. */
   #known({ key }: Allowance): WindowCount {
-    const { count = 0, end = 0 } = this.#counts.get(key) ?? {};
+    const { count = 0, end = 0 } = this.#counts.peek(key) ?? {};
     const leftMs = end - this.#options.now();
     return leftMs > 0 ? { count, leftMs } : { count: 0, leftMs: WINDOW_MS };
   }

@@ -1,9 +1,10 @@
+import { LRUCache } from "lru-cache";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { BranchComparison, BranchState, BranchUpdateReceipt, NewBranchUpdate } from "../../../generated/gateway/types.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { reportStep } from "../../core/request/progress.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
+import { cached } from "../../core/util/cached.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { CheckpointHistory } from "../../sessions/changes/checkpoint-history.ts";
 import { type Diffs, expectCloned, reportingGitErrors } from "../../sessions/changes/diffs.ts";
@@ -48,7 +49,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
   readonly #history: CheckpointHistory;
   readonly #tips: BranchTips;
   /** By session, side, checkpoint, commit and rules, so that polling compares nothing twice. */
-  readonly #counts = new BoundedMap<string, Counts>(CACHED_COMPARISONS);
+  readonly #counts = new LRUCache<string, Counts>({ max: CACHED_COMPARISONS });
 
   constructor(options: BranchOperationsOptions) {
     this.#options = options;
@@ -158,7 +159,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
     if (tip === undefined) return undefined;
     const rules = tip.commit === checkpoint.head ? "" : (await store.mergeRules()).fingerprint;
     const key = [store.path, side, checkpoint.id, tip.commit, rules].join(" ");
-    const counts = await this.#counts.cached(key, () => countsOf(store, checkpoint, tip.commit, side));
+    const counts = await cached(this.#counts, key, () => countsOf(store, checkpoint, tip.commit, side));
     return { ...tip, ...counts };
   }
 }

@@ -1,8 +1,8 @@
+import { LRUCache } from "lru-cache";
 import type { BranchComparison, NewBranchUpdate, UpdateMethod } from "../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { OBJECT_ID } from "../../sessions/git/checkpoint.ts";
 import { GitError } from "../../sessions/git/git.ts";
 import { existingMirror, mirroredRef } from "../../sessions/git/session-base.ts";
@@ -64,9 +64,9 @@ const MAX_REMEMBERED = 1000;
 export class BranchTips {
   readonly #options: BranchTipsOptions;
   /** By mirror, location and remote. */
-  readonly #fetches = new BoundedMap<string, Fetch>(MAX_REMEMBERED);
+  readonly #fetches = new LRUCache<string, Fetch>({ max: MAX_REMEMBERED });
   /** The push and the pull request that each session had at its last request. */
-  readonly #marks = new BoundedMap<string, string>(MAX_REMEMBERED);
+  readonly #marks = new LRUCache<string, string>({ max: MAX_REMEMBERED });
 
   constructor(options: BranchTipsOptions) {
     this.#options = options;
@@ -76,7 +76,7 @@ export class BranchTips {
   async of(tenantId: string, record: SessionRecord, { isForced, lastPush }: TipsRequest): Promise<Tips> {
     const { remotes, storage } = this.#options;
     const mark = [lastPush, record.pullRequest?.commit, record.pullRequest?.state].join("");
-    const isDue = isForced || mark !== (this.#marks.use(record.id) ?? "");
+    const isDue = isForced || mark !== (this.#marks.get(record.id) ?? "");
     this.#marks.set(record.id, mark);
     const reach = async () => {
       const remote = await remotes.ofSession(tenantId, record);
@@ -116,7 +116,7 @@ export class BranchTips {
   #fetch(remote: Remote, server: FolderServer | undefined, isDue: boolean): Fetch["result"] {
     const { mirrors } = this.#options;
     const key = [remote.mirror, remote.location, server?.name, server?.fetchUrl].join("\0");
-    const known = this.#fetches.use(key);
+    const known = this.#fetches.get(key);
     if (known !== undefined && !isDue && performance.now() < known.due) return known.result;
     const work = server === undefined ? mirrors.refresh(remote) : mirrors.fetch(remote, { server });
     const result = work.then(

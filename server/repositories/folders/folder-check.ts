@@ -1,7 +1,7 @@
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
+import { LRUCache } from "lru-cache";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { readIfExists } from "../../core/util/files.ts";
 import { stampOf } from "../../files/workspace/open-file.ts";
 import { Git, gitFailure } from "../../sessions/git/git.ts";
@@ -14,7 +14,7 @@ const DECIDING = ["..", ".", "HEAD", "commondir", "config", "config.worktree", "
 const MAX_KNOWN_FOLDERS = 1000;
 
 /** The stamps of `DECIDING` with which git has last found a folder suitable. A session's start checks its folder five times. */
-const suitable = new BoundedMap<string, string>(MAX_KNOWN_FOLDERS);
+const suitable = new LRUCache<string, string>({ max: MAX_KNOWN_FOLDERS });
 
 /**
  * Checks that a tenant may use a folder, and that it is the top of a repository that can be mirrored. Returns its real path.
@@ -57,7 +57,7 @@ export async function stampOfFolder(folder: string): Promise<string | null> {
 async function gitFoldersOf(folder: string): Promise<[gitDir: string, commonDir: string]> {
   const usual = join(folder, ".git");
   const stamp = await stampOfFolder(folder);
-  if (suitable.use(folder) === stamp) return [usual, usual];
+  if (suitable.get(folder) === stamp) return [usual, usual];
   const git = Git.outside(folder);
   // In a bare repository, git prints the other facts and then fails for the last one.
   const [{ output, lines }, settings] = await Promise.all([

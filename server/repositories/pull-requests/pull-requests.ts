@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
+import { LRUCache } from "lru-cache";
 import type {
   JournalData,
   NewPush,
@@ -12,7 +13,6 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { reportStep } from "../../core/request/progress.ts";
 import { type Actor, BY_GATEWAY, type DraftOf, eventEntry } from "../../core/storage/journal-entry.ts";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { expectCloned, reportingGitErrors } from "../../sessions/changes/diffs.ts";
@@ -88,10 +88,10 @@ export class PullRequests {
   readonly #queue = new SerialQueue();
   readonly #busy = new Set<string>();
   /** The commit that the last push of each session has replaced. */
-  readonly #replaced = new BoundedMap<string, { readonly commit: string; readonly until: number }>(MAX_RECENT_PUSHES);
+  readonly #replaced = new LRUCache<string, { readonly commit: string; readonly until: number }>({ max: MAX_RECENT_PUSHES });
   /** The checks that the previous commit of each pull request had. */
-  readonly #expected = new BoundedMap<string, { readonly names: readonly string[]; readonly until: number }>(MAX_RECENT_PUSHES);
-  readonly #details = new BoundedMap<string, Details & { readonly key: string; readonly until: number }>(MAX_CACHED_DETAILS);
+  readonly #expected = new LRUCache<string, { readonly names: readonly string[]; readonly until: number }>({ max: MAX_RECENT_PUSHES });
+  readonly #details = new LRUCache<string, Details & { readonly key: string; readonly until: number }>({ max: MAX_CACHED_DETAILS });
 
   constructor(options: PullRequestsOptions) {
     this.#options = options;
@@ -228,7 +228,7 @@ export class PullRequests {
       digest(revision, current.number, current.commit, current.checks, current.merge?.blocker === "queued"),
       this.#options.now(),
     ];
-    let cached = this.#details.use(record.id);
+    let cached = this.#details.get(record.id);
     if (cached?.key !== key || cached.until <= now || cached.merge?.blocker === "checking") {
       cached = { ...(await readDetails(host, current, author)), key, until: now + DETAILS_MS };
       this.#details.set(record.id, cached);
@@ -391,7 +391,7 @@ export class PullRequests {
 
   async #current(tenantId: string, record: SessionRecord, known: SessionPullRequest) {
     const host = await this.hostFor(tenantId, record);
-    const replaced = this.#replaced.use(record.id);
+    const replaced = this.#replaced.get(record.id);
     const outdated = replaced !== undefined && replaced.until > this.#options.now() ? replaced.commit : undefined;
     const { revision, author, ...current } = await readCurrentState(host, known, outdated);
     return { host, current, revision, author };
@@ -462,7 +462,7 @@ export class PullRequests {
   /** Returns the names of the checks that earlier commits had, while they may still appear for this one. */
   #expectedChecks({ id, pullRequest: known }: SessionRecord, { number, commit }: SessionPullRequest): readonly string[] {
     if (known?.number !== number) return [];
-    const expected = this.#expected.use(id);
+    const expected = this.#expected.get(id);
     const earlier = expected !== undefined && expected.until > this.#options.now() ? expected.names : [];
     return known.commit === commit ? earlier : [...new Set([...earlier, ...known.checks.map(({ name }) => name)])];
   }

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from "node:util";
+import { LRUCache } from "lru-cache";
 import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { type Actor, BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import type { Storage } from "../../core/storage/storage.ts";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
 import type { OutdateAgents } from "../../sessions/directory/outdate-agents.ts";
 import { nullIfUnusable } from "../failures.ts";
 import type { FolderAccess } from "../folders/folder-access.ts";
@@ -41,7 +41,7 @@ const MAX_KNOWN_FOLDERS = 1000;
 export class CheckedRepositories extends RepositoryStore {
   readonly #options: CheckedRepositoriesOptions;
   /** By folder: its stamp and the marks that it had then. */
-  readonly #confirmed = new BoundedMap<string, string>(MAX_KNOWN_FOLDERS);
+  readonly #confirmed = new LRUCache<string, string>({ max: MAX_KNOWN_FOLDERS });
 
   constructor(options: CheckedRepositoriesOptions) {
     super(options.storage);
@@ -54,7 +54,7 @@ export class CheckedRepositories extends RepositoryStore {
     if (repository?.kind !== "folder") return repository;
     const { location, project } = repository;
     const stamp = await stampOfFolder(location);
-    if (stamp !== null && this.#confirmed.use(location) === `${stamp} ${project?.marks}`) return repository;
+    if (stamp !== null && this.#confirmed.get(location) === `${stamp} ${project?.marks}`) return repository;
     // Nothing can use a folder that fails this check.
     if ((await checkRepositoryFolder(this.#options.folders, tenantId, location).catch(nullIfUnusable)) === null) return repository;
     const sighting = await sightFolder(location, project?.marks).catch(nullIfUnusable);

@@ -1,9 +1,10 @@
+import { LRUCache } from "lru-cache";
 import type * as rest from "../../../generated/gateway/operations.ts";
 import type { ChangedFile, ChangedFilePage, FileDiff } from "../../../generated/gateway/types.ts";
 import { type GatewayError, invalidField } from "../../core/request/gateway-error.ts";
 import { decodeCursor, encodeCursor, paginate } from "../../core/request/paging.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
+import { cached } from "../../core/util/cached.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { OBJECT_ID } from "../git/checkpoint.ts";
 import type { CheckpointStore } from "../git/checkpoint-store.ts";
@@ -59,17 +60,16 @@ type Position = [scope: string, checkpoint: string, from: string, since: string,
 type AllChanges = Omit<ChangedFilePage, "nextCursor">;
 
 /** Number of diffs whose files are kept, and the limit on their files in total. */
-const CACHED_LISTS = 32;
-const CACHED_FILES = { maxBytes: 100_000, bytesOf: ({ length }: readonly unknown[]) => length };
+const CACHED_LISTS = { max: 32, maxSize: 100_000, sizeCalculation: ({ length }: readonly unknown[]) => length + 1 };
 
 /** REST operations of `/api/v1/sessions/{sessionId}/changes`. They read only the session's store, and no working file. */
 export class ChangesOperations implements rest.SessionChangesOperations<SessionCall> {
   readonly #options: ChangesOperationsOptions;
-  readonly #lists = new BoundedMap<string, ChangedFile[]>(CACHED_LISTS, CACHED_FILES);
+  readonly #lists = new LRUCache<string, ChangedFile[]>(CACHED_LISTS);
   /** Lists with further pages, which then need no git. */
-  readonly #paged = new BoundedMap<string, AllChanges>(CACHED_LISTS, { ...CACHED_FILES, bytesOf: ({ items }) => items.length });
+  readonly #paged = new LRUCache<string, AllChanges>({ ...CACHED_LISTS, sizeCalculation: ({ items }) => items.length + 1 });
   /** A review asks for many files of the same two trees. */
-  readonly #paths = new BoundedMap<string, TreeChange[]>(CACHED_LISTS, CACHED_FILES);
+  readonly #paths = new LRUCache<string, TreeChange[]>(CACHED_LISTS);
 
   constructor(options: ChangesOperationsOptions) {
     this.#options = options;
@@ -85,7 +85,7 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
     const { tracker, diffs } = this.#options;
     const isCounted = scope === "branch" && position === null && fetch;
     const keyOf = (listed: Position) => [...listed.with(4, 0), ignoreWhitespace, session.record.id].join();
-    const known = position === null ? undefined : this.#paged.use(keyOf(position));
+    const known = position === null ? undefined : this.#paged.get(keyOf(position));
     if (position !== null && known !== undefined) return { status: 200, body: pageOf(known, position, limit) } as const;
     const review = async () => {
       const [diff, hooksPath] = await Promise.all([
@@ -177,7 +177,7 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
 
   /** @param check runs before trees are compared for the first time */
   #pathsOf({ git, path }: CheckpointStore, from: string, to: string, check?: () => Promise<unknown>): Promise<TreeChange[]> {
-    return this.#paths.cached(`${from} ${to} ${path}`, async () => {
+    return cached(this.#paths, `${from} ${to} ${path}`, async () => {
       await check?.();
       return changedPaths(git, from, to);
     });
@@ -186,7 +186,7 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
   #filesOf(diff: Diff, ignoreWhitespace: boolean): Promise<ChangedFile[]> {
     const { store, from, base, checkpoint } = diff;
     const { git, path } = store;
-    return this.#lists.cached([from, checkpoint.tree, base, ignoreWhitespace, path].join(), async () =>
+    return cached(this.#lists, [from, checkpoint.tree, base, ignoreWhitespace, path].join(), async () =>
       ignoreWhitespace
         ? recountWithoutWhitespace(git, from, checkpoint.tree, await this.#filesOf(diff, false))
         : markGenerated(git, base, await fingerprintedFiles(git, from, checkpoint.tree)),

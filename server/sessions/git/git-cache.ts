@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 import { stat } from "node:fs/promises";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
+import { LRUCache } from "lru-cache";
 import { stampOf } from "../../files/workspace/open-file.ts";
 import { OBJECT_ID } from "./checkpoint.ts";
 import type { Git } from "./git.ts";
@@ -9,7 +9,7 @@ import { isSettled } from "./work-tree.ts";
 const MAX_OUTPUTS = 2000;
 const MAX_BYTES = 4 * 1024 * 1024;
 
-const outputs = new BoundedMap<string, Buffer>(MAX_OUTPUTS, { maxBytes: MAX_BYTES, bytesOf: ({ length }) => length });
+const outputs = new LRUCache<string, Buffer>({ max: MAX_OUTPUTS, maxSize: MAX_BYTES, sizeCalculation: ({ length }) => length + 1 });
 const running = new Map<string, Promise<Buffer>>();
 
 /**
@@ -21,12 +21,12 @@ export async function cachedOutput(git: Git, args: readonly string[], files: rea
   const found = await Promise.all((files ?? []).map((file) => stat(file).catch(() => null)));
   if (files === null || found.some((stats) => stats !== null && !isSettled(stats))) return git.bytes(args, { input });
   const key = hash("sha256", JSON.stringify([git.identity, args, input, files, found.map((stats) => stats && stampOf(stats))]));
-  const known = outputs.use(key) ?? running.get(key);
+  const known = outputs.get(key) ?? running.get(key);
   if (known !== undefined) return known;
   const reading = git.bytes(args, { input });
   running.set(key, reading);
   const output = await reading.finally(() => running.delete(key));
-  if (output.length <= MAX_BYTES) outputs.set(key, output);
+  outputs.set(key, output);
   return output;
 }
 

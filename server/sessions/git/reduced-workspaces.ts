@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { rm, writeFile } from "node:fs/promises";
+import { LRUCache } from "lru-cache";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { replaceFile, syncDisk } from "../../core/util/durable-files.ts";
 import { readIfExists, syncPath } from "../../core/util/files.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
@@ -30,7 +30,7 @@ export class ReducedWorkspaces {
   readonly #stops = new Map<string, AbortController>();
   /** Sessions whose restoring has begun. */
   readonly #restoring = new Set<string>();
-  readonly #usedAt = new BoundedMap<string, number>(MAX_REMEMBERED);
+  readonly #usedAt = new LRUCache<string, number>({ max: MAX_REMEMBERED });
 
   constructor(layout: Layout) {
     this.#layout = layout;

@@ -1,10 +1,10 @@
 import type { Duplex } from "node:stream";
+import { LRUCache } from "lru-cache";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { Permission } from "../../../generated/gateway/types.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
-import { BoundedMap } from "../../core/util/bounded-map.ts";
 import { type Download, openDownload } from "../../files/workspace/download.ts";
 import { normalizePath } from "../../files/workspace/workspace-path.ts";
 import { sessionArchived } from "../errors.ts";
@@ -36,7 +36,7 @@ export class PreviewTargets {
   /** Number of open requests, by session. */
   readonly #open = new Map<string, number>();
   /** By session, in Unix milliseconds. */
-  readonly #usedAt = new BoundedMap<string, number>(MAX_USED);
+  readonly #usedAt = new LRUCache<string, number>({ max: MAX_USED });
 
   constructor(options: PreviewTargetsOptions) {
     this.#options = options;

@@ -1,5 +1,6 @@
 import { isIPv4 } from "node:net";
 import type { Duplex } from "node:stream";
+import { LRUCache } from "lru-cache";
 import { canonicalHost } from "../../../../packages/network/endpoint.ts";
 import { isLoopbackHost, isPublicAddress } from "../../../../packages/network/public-address.ts";
 
@@ -19,8 +20,8 @@ export type Lookup = (name: string) => Promise<readonly string[] | undefined>;
 /** The DNS server of a sandbox. Each name gets an IPv4 address to itself, so that rules by name apply to connections. No query is forwarded. */
 export class NameServer {
   readonly #lookup: Lookup;
-  /** By name, from the least recently used. */
-  readonly #addresses = new Map<string, string>();
+  /** By name. */
+  readonly #addresses = new LRUCache<string, string>({ max: MAX_NAMES, dispose: (address) => this.#names.delete(address) });
   readonly #names = new Map<string, string>();
   #invented = 0;
 
@@ -70,14 +71,8 @@ export class NameServer {
     // Its own address where possible, because programs that guard against SSRF reject the invented ones.
     const own = found?.find((address) => isIPv4(address) && isPublicAddress(address) && !this.#names.has(address));
     const address = this.#addresses.get(name) ?? own ?? this.#invent();
-    this.#addresses.delete(name);
     this.#addresses.set(name, address);
     this.#names.set(address, name);
-    for (const [oldest, itsAddress] of this.#addresses) {
-      if (this.#addresses.size <= MAX_NAMES) break;
-      this.#addresses.delete(oldest);
-      this.#names.delete(itsAddress);
-    }
     return address;
   }
 

@@ -1,12 +1,13 @@
 import { mkdir, symlink } from "node:fs/promises";
 import { join } from "node:path";
+import { LRUCache } from "lru-cache";
 import { untilAborted, waitAtMost } from "../../../../packages/async/timeout.ts";
 import { toStorageError } from "../../../../packages/event-log/storage-error.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { withTemporaryPath } from "../../../core/storage/data-folder/temporary-path.ts";
 import type { FileActivity, RestoreListener, SessionFiles, UnstoredListener } from "../../../core/storage/file-store/session-files.ts";
-import { BoundedMap } from "../../../core/util/bounded-map.ts";
+import { cached } from "../../../core/util/cached.ts";
 import { namesIn } from "../../../core/util/files.ts";
 import { CoalescedTask, SerialQueue } from "../../../core/util/queues.ts";
 import { CopyRecords } from "./copy-records.ts";
@@ -61,7 +62,7 @@ export class StoredSessions implements SessionFiles {
   /** Orders all work on the folder of a session. */
   readonly #queue = new SerialQueue();
   /** By revision. */
-  readonly #manifests = new BoundedMap<string, Manifest>(CACHED_MANIFESTS);
+  readonly #manifests = new LRUCache<string, Manifest>({ max: CACHED_MANIFESTS });
   readonly #removals = new CoalescedTask(() => this.#removeUnused());
   /** Result of `unstored` at the time of `close`. */
   #leftBehind: string[] = [];
@@ -172,7 +173,7 @@ export class StoredSessions implements SessionFiles {
       await symlink(join(layout.files, "tenants"), join(root, "tenants"));
       if (state === null) return use(copy);
       const reader = new SegmentReader(objects, tenantId);
-      const manifest = await this.#manifests.cached(revision, () => reader.manifest(state.segments));
+      const manifest = await cached(this.#manifests, revision, () => reader.manifest(state.segments));
       const entries = only === undefined ? [...manifest.entries] : entriesAt(manifest, only);
       const name = entries.some(([path]) => path === "checkpoints/objects") ? state.mirror : null;
       if (name !== null) await mirrors.restore(tenantId, name);

@@ -1,6 +1,6 @@
+import { LRUCache } from "lru-cache";
 import { RoomError } from "../../../../packages/rooms/src/core/room-error.ts";
 import { jsonSchema } from "../../../../packages/rooms/src/json-schema.ts";
-import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { uncheckable } from "./uncheckable.ts";
 
 /* Compiles and applies schemas, which are given as JSON, on the calling thread. */
@@ -11,13 +11,10 @@ type Result = Awaited<ReturnType<Schema["~standard"]["validate"]>>;
 /** Violations of a schema; undefined if there are none. */
 export type Issues = Result["issues"];
 
-interface Compiled {
-  /** The schema, or the reason why it cannot be used. */
-  readonly result: Schema | string;
-  readonly jsonLength: number;
-}
+/** A schema, or the reason why it cannot be used. */
+type Compiled = Schema | string;
 
-const cache = new BoundedMap<string, Compiled>(1000, { maxBytes: 1024 * 1024, bytesOf: ({ jsonLength }) => jsonLength });
+const cache = new LRUCache<string, Compiled>({ max: 1000, maxSize: 1024 * 1024, sizeCalculation: (_, schema) => schema.length + 1 });
 
 /** Returns why a schema cannot be used, to follow the words "The schema"; null if it can. */
 export function schemaProblem(schema: string): string | null {
@@ -31,15 +28,15 @@ export function dataIssues(schema: string, data: unknown): Issues {
   return (result["~standard"].validate(data) as Result).issues;
 }
 
-function compiled(schema: string): Compiled["result"] {
-  const known = cache.use(schema);
-  if (known !== undefined) return known.result;
+function compiled(schema: string): Compiled {
+  const known = cache.get(schema);
+  if (known !== undefined) return known;
   const result = compile(schema);
-  cache.set(schema, { result, jsonLength: schema.length });
+  cache.set(schema, result);
   return result;
 }
 
-function compile(schema: string): Compiled["result"] {
+function compile(schema: string): Compiled {
   try {
     return jsonSchema(JSON.parse(schema));
   } catch (error) {

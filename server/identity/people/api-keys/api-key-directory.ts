@@ -1,3 +1,4 @@
+import { LRUCache } from "lru-cache";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Permission } from "../../../../generated/gateway/types.ts";
 import { AddressRanges } from "../../../../packages/network/address-ranges.ts";
@@ -5,7 +6,6 @@ import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { APPLICATION_KEY, CredentialAccess, type KeyAccess } from "../../../core/request/membership.ts";
 import { isSameSecret } from "../../../core/security/tokens.ts";
-import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import type { Gateways } from "../../../core/util/gateways.ts";
 import type { Signer } from "../../../files/uploads/file-links.ts";
 import type { SessionDirectory } from "../../../sessions/directory/session-directory.ts";
@@ -45,7 +45,7 @@ interface KnownKey {
 export class ApiKeyDirectory implements KeyAuthenticator {
   readonly #options: ApiKeyDirectoryOptions;
   /** By ID. */
-  readonly #known = new BoundedMap<string, Promise<KnownKey>>(LIMITS.tokenCacheSize);
+  readonly #known = new LRUCache<string, Promise<KnownKey>>({ max: LIMITS.tokenCacheSize });
   readonly #attempts: AttemptLimiter;
 
   constructor(options: ApiKeyDirectoryOptions) {
@@ -87,7 +87,8 @@ export class ApiKeyDirectory implements KeyAuthenticator {
 
   /** Forgets the keys of a removed member; without a user, all keys of the tenant. */
   async forgetOwner(tenantId: string, userId?: string): Promise<void> {
-    for (const [id, reading] of this.#known) {
+    // A copy, because each use of a key reorders the cache.
+    for (const [id, reading] of [...this.#known]) {
       const known = await reading.catch(() => null);
       if (known?.tenantId === tenantId && (userId === undefined || known.stored.createdBy === userId)) this.forget(id);
     }

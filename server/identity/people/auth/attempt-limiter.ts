@@ -1,6 +1,6 @@
+import { LRUCache } from "lru-cache";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
-import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { ALONE, type Gateways } from "../../../core/util/gateways.ts";
 
 /** Maximum number of tracked addresses. The least recently active one is dropped first. */
@@ -22,7 +22,7 @@ interface SharedFailure {
 export class AttemptLimiter {
   readonly #now: () => number;
   /** Start times of failed attempts, by address. */
-  readonly #failures = new BoundedMap<string, number[]>(REMEMBERED_ADDRESSES);
+  readonly #failures = new LRUCache<string, number[]>({ max: REMEMBERED_ADDRESSES });
   readonly #gateways: Pick<Gateways, "publish">;
   readonly #topic: string;
   /** Number of failures that were shared in the current second. */
@@ -76,6 +76,6 @@ export class AttemptLimiter {
 
   #recent(address: string): number[] {
     const now = this.#now();
-    return (this.#failures.get(address) ?? []).filter((time) => now - time < LIMITS.authenticationWindow);
+    return (this.#failures.peek(address) ?? []).filter((time) => now - time < LIMITS.authenticationWindow);
   }
 }

@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
+import { LRUCache } from "lru-cache";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { Claims } from "../../../core/request/membership.ts";
-import { BoundedMap } from "../../../core/util/bounded-map.ts";
 
 interface Entry {
   claims: Claims;
@@ -14,7 +14,7 @@ interface Entry {
  * oldest entry is removed.
  */
 export class TokenCache {
-  readonly #entries = new BoundedMap<string, Entry>(LIMITS.tokenCacheSize);
+  readonly #entries = new LRUCache<string, Entry>({ max: LIMITS.tokenCacheSize });
 
   get size(): number {
     return this.#entries.size;
@@ -23,7 +23,7 @@ export class TokenCache {
   /** @param now Unix milliseconds */
   get(token: string, now: number): Claims | undefined {
     const key = tokenHash(token);
-    const entry = this.#entries.get(key);
+    const entry = this.#entries.peek(key);
     if (entry === undefined) return undefined;
     if (now < entry.until) return entry.claims;
     this.#entries.delete(key);
@@ -42,7 +42,7 @@ export class TokenCache {
    * @param now Unix milliseconds
    */
   sweep(now: number): void {
-    for (const [key, { until }] of this.#entries) if (until <= now) this.#entries.delete(key);
+    for (const [key, { until }] of [...this.#entries]) if (until <= now) this.#entries.delete(key);
   }
 }
 

@@ -1,5 +1,5 @@
+import { LRUCache } from "lru-cache";
 import type { FailedCheck, PullRequestFeedback, SessionPullRequest } from "../../../../generated/gateway/types.ts";
-import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { OBJECT_ID } from "../../../sessions/git/checkpoint.ts";
 import type { Checkpoints } from "../../../sessions/git/checkpoints.ts";
@@ -25,7 +25,7 @@ export interface ReadFeedback {
 /** Reads the comments on a pull request with their present lines, and its failed checks with their logs. */
 export class FeedbackReader {
   readonly #checkpoints: Pick<Checkpoints, "storeOf">;
-  readonly #logs = new BoundedMap<string, string>(MAX_CACHED_LOGS);
+  readonly #logs = new LRUCache<string, string>({ max: MAX_CACHED_LOGS });
 
   constructor(checkpoints: Pick<Checkpoints, "storeOf">) {
     this.#checkpoints = checkpoints;
@@ -65,7 +65,7 @@ export class FeedbackReader {
   }
 
   async #log(key: string, { readLog, readAnnotations, description }: HostedCheck): Promise<string | undefined> {
-    const known = this.#logs.use(key);
+    const known = this.#logs.get(key);
     if (known !== undefined) return known;
     // Logs expire, and a token need not have access to them.
     const [log, annotations] = await Promise.all([readLog?.().catch(orElse(null)), readAnnotations?.().catch(orElse(null))]);

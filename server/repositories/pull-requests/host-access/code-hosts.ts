@@ -1,8 +1,9 @@
 import { hash } from "node:crypto";
+import { LRUCache } from "lru-cache";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { safeMessage } from "../../../core/security/error-message.ts";
 import { restrictedFetch } from "../../../core/security/restricted-fetch.ts";
-import { BoundedMap } from "../../../core/util/bounded-map.ts";
+import { cached } from "../../../core/util/cached.ts";
 import { orElse } from "../../failures.ts";
 import type { Folder } from "../../folders/consent.ts";
 import { gitHostOf, repositoryAt } from "../../git-address.ts";
@@ -64,14 +65,14 @@ interface Login extends Pick<Remote, "kind"> {
 /** Finds the host of a repository. Its methods throw a `GatewayError`. */
 export class CodeHosts {
   readonly #options: CodeHostsOptions;
-  readonly #hosts = new BoundedMap<string, CodeHost>(MAX_CACHED);
+  readonly #hosts = new LRUCache<string, CodeHost>({ max: MAX_CACHED });
   /** Shared by the repositories of a token, because rate limits are. */
-  readonly #githubClients = new BoundedMap<string, GithubClient>(MAX_CACHED);
-  readonly #apis = new BoundedMap<string, HostApi>(MAX_CACHED);
+  readonly #githubClients = new LRUCache<string, GithubClient>({ max: MAX_CACHED });
+  readonly #apis = new LRUCache<string, HostApi>({ max: MAX_CACHED });
   /** The login that each repository has last accepted. */
-  readonly #accepted = new BoundedMap<string, Login>(MAX_CACHED);
+  readonly #accepted = new LRUCache<string, Login>({ max: MAX_CACHED });
   /** Time of the last successful test of each token for a repository. */
-  readonly #testedAt = new BoundedMap<string, number>(MAX_CACHED);
+  readonly #testedAt = new LRUCache<string, number>({ max: MAX_CACHED });
 
   constructor(options: CodeHostsOptions) {
     this.#options = options;
@@ -115,7 +116,7 @@ export class CodeHosts {
    */
   async ofOwnLogin(tenantId: string, folder: Folder, location: string, remote: string): Promise<CodeHost> {
     const { host: name, origin } = new URL(location);
-    const [accepted, service] = [this.#accepted.use(location), SERVICES[name]];
+    const [accepted, service] = [this.#accepted.get(location), SERVICES[name]];
     // No other login replaces an account that the user has chosen.
     const permitted = LOGINS.filter(({ source }) => source === "gh" || folder.ownLogin?.account === undefined);
     const logins = permitted
@@ -133,7 +134,7 @@ export class CodeHosts {
         const renew = source === "glab" ? () => renewGlabToken(folder, location) : undefined;
         const host = await this.#open({ tenantId, kind, location, secret, renew, isOwnLogin: true });
         const key = cacheKey(kind, location, secret);
-        if (performance.now() - (this.#testedAt.use(key) ?? -Infinity) < TESTED_MS) return host;
+        if (performance.now() - (this.#testedAt.get(key) ?? -Infinity) < TESTED_MS) return host;
         await host.openFor("diminuendo");
         this.#testedAt.set(key, performance.now());
         this.#accepted.set(location, login);
@@ -163,7 +164,7 @@ export class CodeHosts {
   async #open(access: Access): Promise<CodeHost> {
     const { tenantId, kind, location, secret, isOwnLogin } = access;
     const key = cacheKey(tenantId, kind, location, secret, isOwnLogin);
-    return this.#hosts.use(key)?.reopen?.() ?? this.#hosts.cached(key, () => this.#create(access));
+    return this.#hosts.get(key)?.reopen?.() ?? cached(this.#hosts, key, () => this.#create(access));
   }
 
   async #create({ tenantId, kind, location, secret, isOwnLogin, renew }: Access): Promise<CodeHost> {
@@ -179,9 +180,9 @@ export class CodeHosts {
     const key = cacheKey(tenantId, kind, kind === "gitlab" ? new URL(location).origin : root, secret, isOwnLogin);
     const renewHeader = renew && (() => renew().then((renewed) => renewed && `Bearer ${renewed}`));
     const api = (service: string, authorization: string) =>
-      this.#apis.cached(key, () => new HostApi({ service, authorization, networks, renew: renewHeader }));
+      cached(this.#apis, key, () => new HostApi({ service, authorization, networks, renew: renewHeader }));
     if (kind === "github") {
-      const client = await this.#githubClients.cached(key, () => new GithubClient({ token, apiUrl: githubApiOf(root) }, networks));
+      const client = await cached(this.#githubClients, key, () => new GithubClient({ token, apiUrl: githubApiOf(root) }, networks));
       const ask: AskGithub = (request) => client.ask(request);
       return new GithubHost(ask, ask, path, networks);
     }

@@ -1,3 +1,4 @@
+import { LRUCache } from "lru-cache";
 import type { AgentCheck, AgentSettings, SettingValues } from "../../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import type { AgentCatalogue, Catalogues } from "../../../agents/catalogue.ts";
@@ -10,7 +11,6 @@ import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { Membership } from "../../../core/request/membership.ts";
 import { onWorker } from "../../../core/request/on-worker.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
-import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import type { PersonalSummary } from "../../credential-scope.ts";
 import type { AgentChecks } from "../agent-checks.ts";
 import { withTrial } from "../launch-settings.ts";
@@ -54,7 +54,7 @@ export interface OfferedSettingsOptions extends Pick<ModuleContext, "now" | "gat
 export class OfferedSettings {
   readonly #options: OfferedSettingsOptions;
   /** By tenant, agent type and personal keys, because the models can depend on the key. */
-  readonly #cache = new BoundedMap<string, CachedOffer>(MAX_CACHED);
+  readonly #cache = new LRUCache<string, CachedOffer>({ max: MAX_CACHED });
   readonly #ask: (agentType: string, caller: Caller) => Promise<Offer>;
   /** Tests whether an agent starts, like `AgentChecks`: the stored one, or that of a trial. */
   readonly checkStart: (agentType: string, caller: Caller, trial?: AgentTrial) => Promise<AgentCheck>;

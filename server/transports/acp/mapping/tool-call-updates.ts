@@ -1,4 +1,5 @@
 import type { SessionUpdate, ToolCallContent, ToolCallLocation } from "@agentclientprotocol/sdk";
+import { LRUCache } from "lru-cache";
 import type {
   ApprovalResolved,
   PermissionRequested,
@@ -15,7 +16,6 @@ import type {
 } from "../../../../generated/gateway/types.ts";
 import { OutputTail } from "../../../agents/process/output-tail.ts";
 import { hostTerminalId } from "../../../agents/runtime/turn-host.ts";
-import { BoundedMap } from "../../../core/util/bounded-map.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { pathBelow } from "./client-folder.ts";
 import { shownContent, textContent } from "./content-blocks.ts";
@@ -252,7 +252,7 @@ export class ToolCallUpdates {
 
 /** Output of a turn's terminals, for clients that cannot show the terminals themselves. */
 class TerminalOutputs {
-  readonly #tails = new BoundedMap<string, OutputTail>(MAX_TERMINALS);
+  readonly #tails = new LRUCache<string, OutputTail>({ max: MAX_TERMINALS });
 
   take({ terminalId, data }: TerminalStream): void {
     let tail = this.#tails.get(terminalId);

@@ -1,5 +1,5 @@
+import { LRUCache } from "lru-cache";
 import { GatewayError, invalidField } from "../../../../core/request/gateway-error.ts";
-import { BoundedMap } from "../../../../core/util/bounded-map.ts";
 import { GithubRejection, type GithubRequest } from "../github-client.ts";
 import type { GithubLogin, ReadPage, RejectedGitRequest, Repository } from "../github-login.ts";
 import { allPages, PER_PAGE } from "../github-pages.ts";
@@ -17,9 +17,9 @@ const LONG_LIST = { requests: 5, keptMs: 60_000 };
 export class AppLogin implements GithubLogin {
   readonly #options: AppOptions;
   readonly #app: AppClient;
-  readonly #byId = new BoundedMap<number, Installation>(MAX_REMEMBERED);
+  readonly #byId = new LRUCache<number, Installation>({ max: MAX_REMEMBERED });
   /** By `owner/name` in lower case. An entry is checked when GitHub rejects a request. */
-  readonly #byRepository = new BoundedMap<string, Promise<Installation>>(MAX_REMEMBERED);
+  readonly #byRepository = new LRUCache<string, Promise<Installation>>({ max: MAX_REMEMBERED });
   #list: { readonly all: Promise<FoundRepository[]>; keptUntil: number } | undefined;
 
   constructor(options: AppOptions) {
@@ -92,7 +92,7 @@ export class AppLogin implements GithubLogin {
   /** @param isInDoubt whether to ask GitHub again, because the App may have been removed, suspended or given other rights */
   async #accessTo(repository: Repository, { isInDoubt = false } = {}): Promise<{ installation: Installation; token: string }> {
     const key = `${repository.owner}/${repository.name}`.toLowerCase();
-    const known = isInDoubt ? undefined : this.#byRepository.use(key);
+    const known = isInDoubt ? undefined : this.#byRepository.get(key);
     const finding = known ?? this.#find(repository);
     this.#byRepository.set(key, finding);
     const installation = await finding.catch((error: unknown) => {
@@ -123,7 +123,7 @@ export class AppLogin implements GithubLogin {
   }
 
   #remembered(found: FoundInstallation): Installation {
-    const installation = this.#byId.use(found.id) ?? new Installation(found, this.#app, this.#options);
+    const installation = this.#byId.get(found.id) ?? new Installation(found, this.#app, this.#options);
     installation.update(found);
     this.#byId.set(found.id, installation);
     return installation;
