@@ -5,7 +5,7 @@ import { csvCell } from "../core/util/escaping.ts";
 import { parsedRecord } from "../core/util/json.ts";
 import { hasNothingToReport } from "../features/automations/answer.ts";
 import { digestOf } from "../features/search/text/output-digest.ts";
-import { requestedRange } from "../files/uploads/byte-range.ts";
+import { requestedRange } from "../files/uploads/file-response.ts";
 import { removeOverwritten, START } from "../sessions/agent/output/printed-lines.ts";
 import { promptTitle } from "../sessions/session-naming.ts";
 import { parseForwarded } from "../transports/http/reverse-proxies.ts";

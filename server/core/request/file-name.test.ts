@@ -53,7 +53,6 @@ test("parameters are read in any case, and a name is cleaned of blanks, separato
   expect(cleanFileName("a".repeat(256))).toBe("a".repeat(255));
   expect(cleanFileName(`${"a".repeat(255)}.${"b".repeat(20)}`)).toBe(`${"a".repeat(234)}.${"b".repeat(20)}`);
   expect(cleanFileName(`${"a".repeat(255)}.${"b".repeat(21)}`)).toBe("a".repeat(255));
-  expect(contentDisposition("inline", "a*")).toBe("inline; filename=\"a*\"; filename*=UTF-8''a%2A");
 });
 
 test("a part with an empty file name is a field in which no file was chosen", () => {

@@ -1,3 +1,5 @@
+import { decodeExtended, encodeExtended } from "content-disposition";
+
 /** Maximum length of a file name, in code points. */
 const NAME_LENGTH = 255;
 const NO_NAME = "file";
@@ -7,7 +9,8 @@ const PARAMETER = /;\s*([\w-]+\*?)\s*=\s*(?:"((?:[^"\\]|\\.|"(?!\s*(?:;|$)))*)|(
 const ESCAPED = /%(22|0d|0a)/gi;
 
 /**
- * Returns the name of a file in a form as the client has sent it, which can have folders; null if the part is not a file.
+ * Returns the name of a file in a form as the client has sent it, which can have folders; null if the part is not a file. Clients write a
+ * quote as `%22`, as `\"` or unescaped. The parser of `content-disposition` reads one of these, and silently cuts or garbles the others.
  *
  * @param disposition the `Content-Disposition` of the part
  */
@@ -18,7 +21,7 @@ export function fileNameOf(disposition: string): string | null {
       quoted?.replace(/\\(["\\])/g, "$1") ?? plain.trim(),
     ]),
   );
-  const extended = decodedName(parameters.get("filename*"));
+  const extended = decodeExtended(parameters.get("filename*") ?? "");
   return extended ?? parameters.get("filename")?.replace(ESCAPED, (code) => decodeURIComponent(code)) ?? null;
 }
 
@@ -43,22 +46,10 @@ export function cleanFileName(given: string): string {
   return letters.slice(0, NAME_LENGTH - [...extension].length).join("") + extension;
 }
 
-/** Returns the value of `Content-Disposition` for a download (RFC 6266). */
+/**
+ * Returns the value of `Content-Disposition` for a download (RFC 6266). It always has both parameters, with the first in quotes, so a
+ * program can search for either. The library's `create` would omit the quotes and `filename*` for simple names.
+ */
 export function contentDisposition(kind: "inline" | "attachment", name: string): string {
-  const plain = name.replace(/[^\x20-\x7e]|["\\%]/g, "_");
-  const encoded = encodeURIComponent(name.toWellFormed()).replace(
-    /['()*]/g,
-    (letter) => `%${letter.charCodeAt(0).toString(16).toUpperCase()}`,
-  );
-  return `${kind}; filename="${plain}"; filename*=UTF-8''${encoded}`;
-}
-
-/** Decodes an extended parameter (RFC 8187). Returns undefined if it is missing or invalid. */
-function decodedName(value: string | undefined): string | undefined {
-  const [, encoded] = /^utf-8'[^']*'(.*)$/is.exec(value ?? "") ?? [];
-  try {
-    return encoded === undefined ? undefined : decodeURIComponent(encoded);
-  } catch {
-    return undefined;
-  }
+  return `${kind}; filename="${name.replace(/[^\x20-\x7e]|["\\%]/g, "_")}"; filename*=${encodeExtended(name.toWellFormed())}`;
 }

@@ -6,6 +6,7 @@ const SIGNATURES = [
   ["zip", /^PK\x03\x04/],
   ["compound", /^\xd0\xcf.\xe0\xa1\xb1/],
   // Some servers write text before a PDF. A comment of high bytes distinguishes that from a text about PDF.
+  // `file-type` and `magic-bytes.js` miss such a file.
   ["pdf", /^(?:\xef\xbb\xbf)?\s*%PDF-|^[^\0]*%PDF-\d\.\d\s+%[\x80-\xff]{4}/],
 ] as const;
 

@@ -8,6 +8,8 @@ test.each([
   ["a page that claims to be an image", Buffer.from("<script>"), "image/png", "text/plain"],
   ["binary data that claims to be an image", Buffer.from([0, 1]), "image/png", "application/octet-stream"],
   ["TypeScript, which systems take for a video", Buffer.from("export {};"), "video/mp2t", "text/plain"],
+  ["text that starts like an image", Buffer.from("GIFs,12"), "text/csv", "text/csv"],
+  ["text that starts like a PDF", Buffer.from("%PDFLaTeX"), undefined, "text/plain"],
   ["text without a type", Buffer.from("grüße"), undefined, "text/plain"],
   ["binary data without a type", Buffer.from([0xff, 0]), "", "application/octet-stream"],
   ["a type with parameters", Buffer.from("a,b"), "Text/CSV; charset=utf-8", "text/csv"],

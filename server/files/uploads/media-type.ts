@@ -5,7 +5,10 @@ export const HEAD_BYTES = 4096;
 
 const TEXT = "text/plain";
 const BINARY = "application/octet-stream";
-/** Starts of files whose type must be certain, because agents and browsers show them. */
+/**
+ * Starts of files whose type must be certain, because agents and browsers show them. Libraries compare too few bytes: `file-type` takes a
+ * text that starts with `GIF` for an image, and both it and `magic-bytes.js` take one that starts with `%PDFLaTeX` for a PDF.
+ */
 const SIGNATURES: readonly (readonly [string, RegExp])[] = [
   ["image/png", /^\x89PNG\r\n/],
   ["image/jpeg", /^\xff\xd8\xff/],
