@@ -1,8 +1,11 @@
 import stripJsonComments from "strip-json-comments";
 import { TextFileError } from "./decode-text.ts";
-import { lineAndColumn, syntaxErrorOffset } from "./json-positions.ts";
+import { describePosition, syntaxErrorOffset } from "./json-positions.ts";
 
-/** Replaces comments and trailing commas by spaces, so that all other text keeps its line and column. Pure. */
+/**
+ * Replaces comments and trailing commas by spaces, so that all other text keeps its line and column. `jsonc-parser` cannot remove the
+ * commas from a text, which callers need for NDJSON and for parsers with limits or exact numbers. Pure.
+ */
 export function blankComments(text: string): string {
   return stripJsonComments(text, { trailingCommas: true });
 }
@@ -18,6 +21,6 @@ export function parseJsonWithComments(text: string, path: string, parse: (json: 
   try {
     return parse(json);
   } catch {
-    throw new TextFileError(`${path}, ${lineAndColumn(json, syntaxErrorOffset(json))}: This is not valid JSON.`);
+    throw new TextFileError(`${describePosition(path, json, syntaxErrorOffset(json))}: This is not valid JSON.`);
   }
 }

@@ -52,3 +52,7 @@ test("comments and trailing commas are passed over, and texts that look like the
   expect(blankComments(text)).toHaveLength(text.length);
   expect(() => parseJsonWithComments('{\n  // fine\n  "a" 1\n}', "a.json")).toThrow("a.json, line 3, column 7: This is not valid JSON.");
 });
+
+test("invalid JSON that is nested too deeply for a position is still rejected with its file", () => {
+  expect(() => parseJsonWithComments("[".repeat(100_000), "a.json")).toThrow("a.json: This is not valid JSON.");
+});

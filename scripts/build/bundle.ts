@@ -109,6 +109,8 @@ async function combine(
   const { output } = await build({
     input: paths.map((path) => join(ROOT, path)),
     platform: "node",
+    // Its default build is UMD, whose imports a bundler cannot follow.
+    resolve: { alias: { "jsonc-parser": "jsonc-parser/lib/esm/main.js" } },
     // The oldest Node.js on which the package runs. It lacks `using`, for example.
     transform: { target: "node22.19" },
     external: (name, importer = "") =>

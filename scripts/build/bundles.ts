@@ -29,7 +29,7 @@ export const GATEWAY: Bundle = {
     ["server/**/*.worker.ts"],
   ],
   packages:
-    /^(@agentclientprotocol|@diminuendo|@?better-auth|@fastify\/(helmet|websocket)|@opentelemetry\/api|cockatiel|content-disposition|croner|diff|fastify|ignore|ipaddr\.js|jose|kysely|lru-cache|pino|prom-client|range-parser|scim2-parse-filter|strip-json-comments|uuid|ws|yaml|yauzl|yazl|zod)(\/|$)/,
+    /^(@agentclientprotocol|@diminuendo|@?better-auth|@fastify\/(helmet|websocket)|@opentelemetry\/api|cockatiel|content-disposition|croner|diff|fastify|ignore|ipaddr\.js|jose|jsonc-parser|kysely|lru-cache|pino|prom-client|range-parser|scim2-parse-filter|strip-json-comments|uuid|ws|yaml|yauzl|yazl|zod)(\/|$)/,
 };
 
 export const CONCORDANCE: Bundle = {

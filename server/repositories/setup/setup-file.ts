@@ -4,7 +4,7 @@ import { RepositoryFile as validateFile } from "../../../generated/gateway/confi
 import type { ErrorDetail, RepositoryFile, RepositoryPatch, RepositorySetup, SetupChoice } from "../../../generated/gateway/types.ts";
 import { explain } from "../../../generated/runtime/validation.ts";
 import { decodeText, TextFileError } from "../../../packages/text-files/decode-text.ts";
-import { fieldOffsets, lineAndColumn } from "../../../packages/text-files/json-positions.ts";
+import { describePosition, fieldOffset } from "../../../packages/text-files/json-positions.ts";
 import { blankComments, parseJsonWithComments } from "../../../packages/text-files/json-with-comments.ts";
 import { isRecord } from "../../core/util/objects.ts";
 import { isBranchPattern } from "../../sessions/git/session-branch.ts";
@@ -78,13 +78,15 @@ function parseOwnFile(text: string): Omit<FileSetup, "path"> {
   const isEmptyCommand = ([name, value]: [string, unknown]) =>
     COMMANDS.some((field) => field === name) && typeof value === "string" && value.trim() === "";
   const fields = Object.fromEntries(Object.entries(parseObject(text, OWN_FILE)).filter((entry) => !isEmptyCommand(entry)));
-  const offsets = fieldOffsets(blankComments(text));
-  const at = (path: string) => `${OWN_FILE}, ${lineAndColumn(text, offsets.get(path) ?? 0)}: ${path.slice(1)}`;
+  const at = (...path: (string | number)[]) => `${describePosition(OWN_FILE, text, fieldOffset(text, path))}: ${path.join("/")}`;
   const violation = violationOf(fields);
-  if (violation !== undefined) throw new TextFileError(`${at(violation.path)} ${violation.message}.`);
+  if (violation !== undefined) {
+    const [, field = "", ...items] = violation.path.split("/");
+    throw new TextFileError(`${at(field, ...items.map(Number))} ${violation.message}.`);
+  }
   // Not an error, because a colleague's newer version may have written it.
   const unknown = Object.keys(fields).filter((name) => name !== "$schema" && !FIELDS.some((field) => field === name));
-  const notes = unknown.slice(0, MAX_NAMED).map((name) => `${at(`/${name}`)} is not used. The fields are ${FIELDS.join(", ")}.`);
+  const notes = unknown.slice(0, MAX_NAMED).map((name) => `${at(name)} is not used. The fields are ${FIELDS.join(", ")}.`);
   const isPlain = unknown.length === 0 && blankComments(text) === text;
   return { settings: setupOf(fields), choices: [], notes, ...(isPlain && { plain: fields }) };
 }
@@ -112,7 +114,7 @@ function parseObject(text: string, path: string): Record<string, unknown> {
   const value = parseJsonWithComments(text, path);
   if (isRecord(value)) return value;
   const json = blankComments(text);
-  throw new TextFileError(`${path}, ${lineAndColumn(json, json.search(/\S/))}: The file must contain an object.`);
+  throw new TextFileError(`${describePosition(path, json, json.search(/\S/))}: The file must contain an object.`);
 }
 
 /** @throws TextFileError */
