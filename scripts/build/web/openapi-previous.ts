@@ -18,8 +18,6 @@ interface Schema {
   contentMediaType?: string;
   items?: Schema;
   properties?: Record<string, Schema>;
-  additionalProperties?: unknown;
-  unevaluatedProperties?: unknown;
 }
 
 /** Converts a document to OpenAPI 3.0, for generators that support no other version. Omits webhooks and code samples. */
@@ -31,7 +29,7 @@ export function previousOpenApi(current: OpenApi): OpenApi {
   }
   // A separate pass, because the next one copies referenced schemas.
   visitObjects(openapi, (schema: Schema) => {
-    replaceKeywords(schema);
+    replaceMediaType(schema);
     replaceNullOption(schema);
   });
   const { schemas = {} } = openapi.components as { schemas?: Record<string, Schema> };
@@ -76,13 +74,10 @@ function markFiles({ properties = {} }: Schema): void {
   }
 }
 
-function replaceKeywords(schema: Schema): void {
-  if ("unevaluatedProperties" in schema) schema.additionalProperties = schema.unevaluatedProperties;
-  if (typeof schema.contentMediaType === "string") {
-    Object.assign(schema, BINARY);
-    delete schema.contentMediaType;
-  }
-  delete schema.unevaluatedProperties;
+function replaceMediaType(schema: Schema): void {
+  if (typeof schema.contentMediaType !== "string") return;
+  Object.assign(schema, BINARY);
+  delete schema.contentMediaType;
 }
 
 /** Replaces the type `null`, which this version lacks, by `nullable`. */
@@ -91,7 +86,7 @@ function replaceNullOption(schema: Schema): void {
   if (options === undefined || options.length === schema.anyOf?.length) return;
   delete schema.anyOf;
   Object.assign(schema, options.length === 1 ? options[0] : { anyOf: options }, { ...schema, nullable: true });
-  replaceKeywords(schema);
+  replaceMediaType(schema);
 }
 
 /** Keeps the constraints next to a reference, which are ignored in this version. */
