@@ -1,3 +1,4 @@
+import { installGithubDescription } from "../test/github-description.ts";
 import { updateBundle } from "./bundle.ts";
 import { PRODUCTS, ROOT } from "./bundles.ts";
 import { compile } from "./compile.ts";
@@ -7,6 +8,7 @@ import { updateWebFolder, WEB_FOLDERS } from "./web/update.ts";
 /*
  * Builds what a checkout uses: the bundles, the console, `/docs`, and the packages `@diminuendo/sdk`, `@diminuendo/concordance` and
  * `@diminuendo/rooms`. The script `build` of each adds what only its package needs, such as the SDK's declarations for CommonJS.
+ * It also gets the description of GitHub's API, so that tests need no network.
  *
  * npm also runs `prepare`, and no other script, before it packs the repository for an installation from a git URL.
  */
@@ -18,6 +20,7 @@ if (isForCheckout(process.env, ROOT)) {
     ...PRODUCTS.map(updateBundle),
     ...WEB_FOLDERS.map(updateWebFolder),
     ...CLIENTS.map((folder) => compile(`${folder}/tsconfig.build.json`)),
+    installGithubDescription(),
   ]);
 } else {
   await import("./main.ts");
