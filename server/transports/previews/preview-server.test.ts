@@ -152,7 +152,12 @@ test("files are only read, with the type of their extension, and are neither sni
       "x-content-type-options": "nosniff",
     },
   });
-  const types = { "/a.SVG": "image/svg+xml", "/a.mjs": "text/javascript; charset=utf-8", "/html": "application/octet-stream" };
+  const types = {
+    "/a.SVG": "image/svg+xml",
+    "/a.mjs": "text/javascript; charset=utf-8",
+    "/a.wav": "audio/wav",
+    "/html": "application/octet-stream",
+  };
   for (const [path, type] of Object.entries(types)) expect((await preview.get(path)).headers["content-type"]).toBe(type);
   expect(await preview.get("/a", {}, "")).toMatchObject({ status: 405, headers: { allow: "GET, HEAD" } });
   await expect(preview.connect("/a")).rejects.toThrow("404");

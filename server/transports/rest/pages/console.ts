@@ -7,19 +7,13 @@ import { CONSOLE_PATHS } from "../../../../generated/gateway/console-paths.ts";
 import type { SignInMethods } from "../../../../generated/gateway/types.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { CONSENT_PAGE } from "../../../identity/provider/protocol.ts";
+import { contentTypeOf } from "../../http/content-type.ts";
 import type { ReverseProxies } from "../../http/reverse-proxies.ts";
 import { unknownPathError } from "../../http/send-problem.ts";
 import { BUILT_CONSOLE, warnIfOutdated } from "./built-files.ts";
 import { sendWelcome } from "./welcome.ts";
 
 const ASSETS = new URL("assets/", BUILT_CONSOLE);
-const CONTENT_TYPES: Readonly<Record<string, string>> = {
-  css: "text/css; charset=utf-8",
-  js: "text/javascript; charset=utf-8",
-  json: "application/manifest+json; charset=utf-8",
-  svg: "image/svg+xml",
-  woff2: "font/woff2",
-};
 /** Start of the addresses within the page. */
 const PAGE_ADDRESS = /(?<=\s[\w-]+=")\/(?!\/)/g;
 /** Length of the version in addresses, in hexadecimal digits. */
@@ -180,7 +174,7 @@ class ConsoleFiles {
     const names = (await readdir(ASSETS)).sort();
     const assets = await Promise.all(
       names.map(async (name): Promise<[string, ConsoleAsset]> => {
-        const contentType = CONTENT_TYPES[name.slice(name.lastIndexOf(".") + 1)] ?? "application/octet-stream";
+        const contentType = await contentTypeOf(name);
         return [name, { contentType, content: await readFile(new URL(name, ASSETS)), compressed: new Map() }];
       }),
     );
