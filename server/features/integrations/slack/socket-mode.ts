@@ -24,6 +24,9 @@ const SILENCE_MS = 60_000;
 /**
  * Receives events from Slack over a WebSocket that the gateway opens, so that it needs no public address. Slack replaces connections every few
  * hours; the next one opens before the old one ends.
+ *
+ * `@slack/socket-mode` opens its socket itself, with undici, and so cannot use `connect`, which applies the operator's proxy and checks
+ * the address. It also installs more than 10 MiB.
  */
 export async function receiveBySocket({ signal, ...options }: SocketModeOptions): Promise<void> {
   const backoff = new Backoff(BACKOFF);

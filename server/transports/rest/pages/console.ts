@@ -6,6 +6,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { CONSOLE_PATHS } from "../../../../generated/gateway/console-paths.ts";
 import type { SignInMethods } from "../../../../generated/gateway/types.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
+import { escapedHtml } from "../../../core/util/escaping.ts";
 import { CONSENT_PAGE } from "../../../identity/provider/protocol.ts";
 import { contentTypeOf } from "../../http/content-type.ts";
 import type { ReverseProxies } from "../../http/reverse-proxies.ts";
@@ -59,7 +60,7 @@ export function addConsole(app: FastifyInstance, { logger, proxies, signIn, iden
   };
   const sendPage = async (request: FastifyRequest, reply: FastifyReply, name: PageName = "index") => {
     const [console, signingIn] = await Promise.all([files(), signIn()]);
-    const page = console.page(name, escaped(proxies.rootFor(request.raw)));
+    const page = console.page(name, escapedHtml(proxies.rootFor(request.raw)));
     return reply
       .headers({
         "content-type": "text/html; charset=utf-8",
@@ -69,7 +70,7 @@ export function addConsole(app: FastifyInstance, { logger, proxies, signIn, iden
         "cache-control": "no-cache",
         vary: "Origin, Accept",
       })
-      .send(signingIn === null ? page : page.replace("<html ", `<html data-sign-in="${escaped(JSON.stringify(signingIn))}" `));
+      .send(signingIn === null ? page : page.replace("<html ", `<html data-sign-in="${escapedHtml(JSON.stringify(signingIn))}" `));
   };
   app.get("/", (request, reply) => (isBrowser(request) ? sendPage(request, reply) : sendWelcome(request, reply, proxies)));
   // People who sign in elsewhere have no account to create when they join.
@@ -132,10 +133,6 @@ function policy(signIn: SignInMethods | null, frameSource: string | null): strin
   ].join("; ");
 }
 
-function escaped(text: string): string {
-  return text.replaceAll("&", "&amp;").replaceAll('"', "&quot;").replaceAll("<", "&lt;");
-}
-
 /** A file that the page loads. */
 interface ConsoleAsset {
   readonly contentType: string;
@@ -151,7 +148,11 @@ type Encoding = keyof typeof COMPRESS;
 
 const brotli = promisify(brotliCompress);
 
-/** The files of the web console. They are small, so that all of them are kept in memory. */
+/**
+ * The files of the web console. They are small, so that all of them are kept in memory. `@fastify/static` and `@fastify/send` read the
+ * disk for each request, so after a new build they would send other content under an address that browsers keep forever. They also do not
+ * compress.
+ */
 class ConsoleFiles {
   readonly #pages: Readonly<Record<PageName, string>>;
   /** Script that shows the notifications of the page. */
