@@ -1,6 +1,7 @@
 import { execFile } from "node:child_process";
+import { hash } from "node:crypto";
 import { createReadStream, existsSync } from "node:fs";
-import { mkdir, mkdtemp, rename, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { fileURLToPath } from "node:url";
@@ -38,11 +39,12 @@ export async function installGithubDescription(): Promise<void> {
 
 /** Returns the path of the package's archive. */
 async function downloadPackage(folder: string): Promise<string> {
-  const args = ["pack", PACKAGE, "--json", "--prefer-offline", "--pack-destination", folder];
-  const { stdout } = await promisify(execFile)(process.execPath, [process.env["npm_execpath"] ?? "", ...args]);
-  const [{ filename, integrity }] = JSON.parse(stdout) as [{ filename: string; integrity: string }];
+  const args = ["pack", PACKAGE, "--prefer-offline", "--pack-destination", folder];
+  await promisify(execFile)(process.execPath, [process.env["npm_execpath"] ?? "", ...args]);
+  const archive = join(folder, `octokit-openapi-${VERSION}.tgz`);
+  const integrity = `sha512-${hash("sha512", await readFile(archive), "base64")}`;
   if (integrity !== INTEGRITY) throw new Error(`${PACKAGE} has the checksum ${integrity} instead of ${INTEGRITY}.`);
-  return join(folder, filename);
+  return archive;
 }
 
 async function unpackDescription(archive: string, destination: string): Promise<void> {
