@@ -6382,7 +6382,7 @@ type SessionChangesDiffParams struct {
 	IgnoreWhitespace *bool `query:"ignoreWhitespace"`
 }
 
-// FileDiff: The difference of one file. Lines that are not UTF-8 are read as Latin-1.
+// FileDiff: The difference of one file.
 type FileDiff struct {
 	// Empty if the file is binary or too large.
 	Hunks []DiffHunk `json:"hunks" zero:"[]"`
@@ -6394,6 +6394,8 @@ type FileDiff struct {
 	OldContent *string `json:"oldContent,omitzero"`
 	// New text. Absent if the file was deleted, is binary or is too large.
 	NewContent *string `json:"newContent,omitzero"`
+	// Encoding in which lines that are not UTF-8 were read. It keeps all bytes distinct, but may show wrong characters. Absent for UTF-8. Values: `ISO-8859-1`.
+	AssumedEncoding *string `json:"assumedEncoding,omitzero"`
 }
 
 // DiffHunk: Changed lines of a file, with the lines around them.
@@ -9622,7 +9624,7 @@ type SkillPage struct {
 // Skill: A skill: a folder with instructions for agents, in the open Agent Skills format.
 //
 // Its `SKILL.md` requires `name` and `description`. The gateway only keeps `license`, `metadata` and `allowed-tools`, so the last one
-// permits nothing. Symlinks are rejected. Names in an archive may have backslashes, and are read as UTF-8, or else in a Windows code page.
+// permits nothing. Symlinks are rejected. Names in an archive may have backslashes, and are read as UTF-8, or else as CP437 with a warning.
 // If the gateway shortens a text, the complete text precedes the instructions, but agents choose the skill by the shortened description.
 //
 // The gateway places skills in `.claude/skills` for Claude Code, `.agents/skills` for Codex and Copilot CLI, `.opencode/skills` for

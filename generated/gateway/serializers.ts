@@ -990,6 +990,7 @@ export function serializeFileDiff(value: FileDiff): string {
   if (value.tooLarge !== undefined) json += ",\"tooLarge\":" + value.tooLarge;
   if (value.oldContent !== undefined) json += ",\"oldContent\":" + JSON.stringify(value.oldContent);
   if (value.newContent !== undefined) json += ",\"newContent\":" + JSON.stringify(value.newContent);
+  if (value.assumedEncoding !== undefined) json += ",\"assumedEncoding\":\"ISO-8859-1\"";
   return json + "}";
 }
 

@@ -4314,7 +4314,7 @@ export interface FileContents {
   iteration?: Iteration;
 }
 
-/** The difference of one file. Lines that are not UTF-8 are read as Latin-1. */
+/** The difference of one file. */
 export interface FileDiff {
   /** Empty if the file is binary or too large. */
   hunks: DiffHunk[];
@@ -4326,6 +4326,8 @@ export interface FileDiff {
   oldContent?: string;
   /** New text. Absent if the file was deleted, is binary or is too large. */
   newContent?: string;
+  /** Encoding in which lines that are not UTF-8 were read. It keeps all bytes distinct, but may show wrong characters. Absent for UTF-8. */
+  assumedEncoding?: "ISO-8859-1";
 }
 
 /** An entry of a folder. */
@@ -11836,7 +11838,7 @@ export interface SignedInAgentPage {
  * A skill: a folder with instructions for agents, in the open Agent Skills format.
  *
  * Its `SKILL.md` requires `name` and `description`. The gateway only keeps `license`, `metadata` and `allowed-tools`, so the last one
- * permits nothing. Symlinks are rejected. Names in an archive may have backslashes, and are read as UTF-8, or else in a Windows code page.
+ * permits nothing. Symlinks are rejected. Names in an archive may have backslashes, and are read as UTF-8, or else as CP437 with a warning.
  * If the gateway shortens a text, the complete text precedes the instructions, but agents choose the skill by the shortened description.
  *
  * The gateway places skills in `.claude/skills` for Claude Code, `.agents/skills` for Codex and Copilot CLI, `.opencode/skills` for

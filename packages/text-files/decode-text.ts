@@ -6,47 +6,16 @@ export class TextFileError extends Error {
   override readonly name = "TextFileError";
 }
 
-const LINE_FEED = 0x0a;
-const UTF_16_MARKS = [
-  { first: 0xff, second: 0xfe, encoding: "utf-16le" },
-  { first: 0xfe, second: 0xff, encoding: "utf-16be" },
-] as const;
+export type UnicodeEncoding = "utf-8" | "utf-16le" | "utf-16be";
 
-/**
- * Decodes a text file as saved by editors: UTF-8 or UTF-16, with or without a byte order mark. Pure.
- *
- * @param path name of the file, for messages
- * @throws TextFileError if the file uses a legacy code page or is binary; guessing could corrupt names and passwords
- */
-export function decodeText(bytes: Uint8Array, path: string): string {
-  const encoding = encodingOf(bytes);
-  const text = tryDecode(bytes, encoding);
-  if (text === null && encoding !== "utf-8") throw new TextFileError(`${path} is not valid UTF-16. Save it as UTF-8.`);
-  if (text === null) {
-    throw new TextFileError(
-      `${path}, line ${firstInvalidLine(bytes)} is not UTF-8. The file seems to use a legacy code page, such as Windows-1252. Save it as UTF-8.`,
-    );
-  }
-  const end = text.indexOf("\0");
-  if (end >= 0)
-    throw new TextFileError(`${path}, line ${lineAt(text, end)} contains a NUL character, so this is not a text file. Save it as UTF-8.`);
-  return text;
-}
-
-/**
- * Detects the encoding. UTF-16 without a byte order mark has a zero byte beside its first character, which is always ASCII in the
- * files read here.
- */
-export function encodingOf([first, second]: Uint8Array): "utf-8" | "utf-16le" | "utf-16be" {
-  const marked = UTF_16_MARKS.find((mark) => mark.first === first && mark.second === second);
-  if (marked !== undefined) return marked.encoding;
-  if (first === undefined || second === undefined || (first === 0 && second === 0)) return "utf-8";
-  if (second === 0) return "utf-16le";
-  return first === 0 ? "utf-16be" : "utf-8";
+/** Returns the encoding that a file declares with its byte order mark; UTF-8 if it has none. Pure. */
+export function encodingOf([first, second]: Uint8Array): UnicodeEncoding {
+  if (first === 0xff && second === 0xfe) return "utf-16le";
+  return first === 0xfe && second === 0xff ? "utf-16be" : "utf-8";
 }
 
 /** Returns null if the bytes are not valid in this encoding. */
-export function tryDecode(bytes: Uint8Array, encoding: string, options: TextDecoderOptions = {}): string | null {
+export function tryDecode(bytes: Uint8Array, encoding: UnicodeEncoding, options: TextDecoderOptions = {}): string | null {
   try {
     return new TextDecoder(encoding, { ...options, fatal: true }).decode(bytes);
   } catch {
@@ -54,17 +23,29 @@ export function tryDecode(bytes: Uint8Array, encoding: string, options: TextDeco
   }
 }
 
-/** Returns the first line that is not valid UTF-8. No character spans two lines, so each can be decoded separately. */
-function firstInvalidLine(bytes: Uint8Array): number {
-  for (let line = 1, start = 0; ; line += 1) {
-    const end = bytes.indexOf(LINE_FEED, start);
-    if (end < 0 || tryDecode(bytes.subarray(start, end), "utf-8") === null) return line;
-    start = end + 1;
-  }
+/** Decodes a file for display. Invalid bytes become U+FFFD, so never write the result back. Pure. */
+export function decodeLossily(bytes: Uint8Array): string {
+  return new TextDecoder(encodingOf(bytes)).decode(bytes);
 }
 
-function lineAt(text: string, index: number): number {
-  return text.slice(0, index).split("\n").length;
+/** Decodes UTF-8, or UTF-16 with a byte order mark. Returns null for any other file, and for one with a NUL character. Pure. */
+export function decodeUnicode(bytes: Uint8Array): string | null {
+  const text = tryDecode(bytes, encodingOf(bytes));
+  return text === null || text.includes("\0") ? null : text;
+}
+
+/**
+ * Decodes a text file like `decodeUnicode`. Pure.
+ *
+ * @param path name of the file, for messages
+ * @throws TextFileError if the file has another encoding or is binary; guessing could corrupt names and passwords
+ */
+export function decodeText(bytes: Uint8Array, path: string): string {
+  const text = decodeUnicode(bytes);
+  if (text !== null) return text;
+  const [valid = ""] = decodeLossily(bytes).split(/[\0\ufffd]/, 1);
+  const [line, encoding] = [valid.split("\n").length, encodingOf(bytes).toUpperCase()];
+  throw new TextFileError(`${path}, line ${line} is not ${encoding}. The file has another encoding, or is not text. Save it as UTF-8.`);
 }
 
 /**

@@ -23,8 +23,6 @@ test.each([
   ["UTF-8 with a mark", Buffer.from(`\uFEFF${TEXT}`)],
   ["UTF-16 LE with a mark", utf16(`\uFEFF${TEXT}`, "little")],
   ["UTF-16 BE with a mark", utf16(`\uFEFF${TEXT}`, "big")],
-  ["UTF-16 LE without a mark", utf16(TEXT, "little")],
-  ["UTF-16 BE without a mark", utf16(TEXT, "big")],
 ])("%s is read as what was written", (_, bytes) => {
   expect(decodeText(bytes, "a.json")).toBe(TEXT);
 });
@@ -36,14 +34,15 @@ test("an empty file is an empty text, and one character is one", () => {
 
 test("a legacy code page is rejected with the line and the remedy", () => {
   expect(refusal(Buffer.from('{\n  "a": 1,\n  "title": "Caf\xe9"\n}\n', "latin1"))).toBe(
-    "a.json, line 3 is not UTF-8. The file seems to use a legacy code page, such as Windows-1252. Save it as UTF-8.",
+    "a.json, line 3 is not UTF-8. The file has another encoding, or is not text. Save it as UTF-8.",
   );
   expect(refusal(Buffer.from("Caf\xe9", "latin1"))).toContain("a.json, line 1 is not UTF-8.");
 });
 
 test("what is no text is rejected as such", () => {
-  expect(refusal(Buffer.from("ab\ncd\0"))).toBe("a.json, line 2 contains a NUL character, so this is not a text file. Save it as UTF-8.");
-  expect(refusal(Buffer.from([0xff, 0xfe, 0x00, 0xd8]))).toBe("a.json is not valid UTF-16. Save it as UTF-8.");
+  expect(refusal(Buffer.from("ab\ncd\0"))).toContain("a.json, line 2 is not UTF-8.");
+  expect(refusal(Buffer.from([0xff, 0xfe, 0x00, 0xd8]))).toContain("a.json, line 1 is not UTF-16LE.");
+  expect(refusal(utf16(TEXT, "little"))).toContain("a.json, line 1 is not UTF-8.");
 });
 
 test("comments and trailing commas are passed over, and texts that look like them are kept", () => {

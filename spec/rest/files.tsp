@@ -195,8 +195,8 @@ interface Files {
    *   changes appear as `{++new++}` and `{--old--}`. Images, charts and the layout of equations are missing.
    * - The text of an Excel file has all sheets, with cell addresses, stored values, formulas, comments, and dates in ISO 8601. Charts,
    *   shapes and currency symbols are missing. A formula that was filled across cells may appear only in the first.
-   * - A text file may be in UTF-8, UTF-16, Windows-1250 to 1258 and 874, most of ISO 8859, KOI8, CP866, Shift JIS, EUC-JP, GBK, Big5 or
-   *   EUC-KR. The gateway guesses a legacy encoding, and can be wrong.
+   * - A text file should be in UTF-8, or in UTF-16 with a byte order mark. The gateway guesses any other encoding, often wrongly for short
+   *   texts and tables. The model and a notice in the turn name the encoding that was assumed.
    */
   @summary("Uploads files")
   @post

@@ -152,7 +152,7 @@ model DiffHunk {
   lines: string[];
 }
 
-/** The difference of one file. Lines that are not UTF-8 are read as Latin-1. */
+/** The difference of one file. */
 model FileDiff {
   /** Empty if the file is binary or too large. */
   hunks: DiffHunk[];
@@ -168,6 +168,9 @@ model FileDiff {
 
   /** New text. Absent if the file was deleted, is binary or is too large. */
   newContent?: string;
+
+  /** Encoding in which lines that are not UTF-8 were read. It keeps all bytes distinct, but may show wrong characters. Absent for UTF-8. */
+  assumedEncoding?: "ISO-8859-1";
 }
 
 /** Steps of the user's own git that a request leaves out. If one fails, a detail of the error has the path of its field. */

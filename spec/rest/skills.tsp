@@ -20,7 +20,7 @@ scalar SkillWarning extends string;
  * A skill: a folder with instructions for agents, in the open Agent Skills format.
  *
  * Its `SKILL.md` requires `name` and `description`. The gateway only keeps `license`, `metadata` and `allowed-tools`, so the last one
- * permits nothing. Symlinks are rejected. Names in an archive may have backslashes, and are read as UTF-8, or else in a Windows code page.
+ * permits nothing. Symlinks are rejected. Names in an archive may have backslashes, and are read as UTF-8, or else as CP437 with a warning.
  * If the gateway shortens a text, the complete text precedes the instructions, but agents choose the skill by the shortened description.
  *
  * The gateway places skills in `.claude/skills` for Claude Code, `.agents/skills` for Codex and Copilot CLI, `.opencode/skills` for

@@ -361,7 +361,8 @@ interface Imports {
    *
    * An archive that is truncated, has no usable manifest or exceeds a limit as a whole fails before anything is imported. The import
    * validates every event and git pack. It rejects entries that are symlinks, that the manifest does not list, or whose names are absolute,
-   * contain `..` or have more than 100 parts. An archive may be packed again on macOS or Windows.
+   * contain `..` or have more than 100 parts. An archive may be packed again on macOS or Windows. Names that are not Unicode are
+   * read as CP437; an entry whose name then differs from the manifest is reported and left out.
    *
    * The uploaded archive counts against the quota until it is removed, and members with `file:manage` can list and delete it. Gateways that
    * share a database run one import at a time, and retry it later if less than 256 MiB are free on the disk. What a cancelled or failed
@@ -378,7 +379,7 @@ interface Imports {
    *   an API key cannot import them.
    *
    * Neither ChatGPT nor Claude guarantees the format of its export. The JSON may be an array or have one conversation per line, in UTF-8 or
-   * UTF-16. Archives within the archive, as OpenAI's privacy portal sends them, are opened.
+   * UTF-16 with a byte order mark. Archives within the archive, as OpenAI's privacy portal sends them, are opened.
    *
    * - A session has the branch of the conversation that the product showed last, with citations, reasoning and tool calls, but without
    *   hidden messages. Its `metadata.importedFrom` names the product and the original ID.

@@ -36,12 +36,13 @@ export function formatTotals({ files, additions, deletions }: ChangeTotals): str
 
 /** Formats the difference of a file as a unified diff for standard output. */
 export function formatDiff(
-  { path, oldPath = path, change, mode, oldMode, hunks, binary, tooLarge }: ChangedFile & FileDiff,
+  { path, oldPath = path, change, mode, oldMode, hunks, binary, tooLarge, assumedEncoding }: ChangedFile & FileDiff,
   style: Style,
 ): string {
   const styled = (line: string) => (/^[+-]/.test(line) ? style(line.startsWith("+") ? "green" : "red", line) : line);
   return [
     ...(oldMode === undefined ? [] : [`${formatPath(path)}: ${oldMode} to ${mode}`]),
+    ...(assumedEncoding === undefined ? [] : [`${formatPath(path)}: lines that are not UTF-8 are shown as ${assumedEncoding}`]),
     style("bold", `--- ${change === "created" ? "/dev/null" : formatPath(`a/${oldPath}`)}`),
     style("bold", `+++ ${change === "deleted" ? "/dev/null" : formatPath(`b/${path}`)}`),
     ...(binary || tooLarge ? [`The file is ${binary ? "binary" : "too large to show"}.`] : []),

@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import type { ContentBlock, PromptCapabilities } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { InlineAttachment } from "../../../generated/gateway/types.ts";
-import { tryDecode } from "../../../packages/text-files/decode-text.ts";
+import { decodeUnicode } from "../../../packages/text-files/decode-text.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { KnownAgent } from "../known-agents.ts";
 import { AgentError, type LocalAttachment, type TurnInput, type TurnOutput } from "../runtime/agent-runtime.ts";
@@ -48,7 +48,8 @@ export async function promptContent(
       const data = await attachmentBase64(attachment);
       blocks.push(type === "image" ? { type, mimeType, data, uri } : { type, mimeType, data });
     } else if (capabilities.embeddedContext === true) {
-      const content = size > MAX_TEXT_BYTES || mimeType === "application/pdf" ? null : decodeText(await attachmentBase64(attachment));
+      const isEmbedded = size <= MAX_TEXT_BYTES && mimeType !== "application/pdf";
+      const content = isEmbedded ? decodeUnicode(Buffer.from(await attachmentBase64(attachment), "base64")) : null;
       blocks.push(
         content === null
           ? fileNote(supportFolder === undefined ? path : location)
@@ -83,12 +84,6 @@ function mediaType(mimeType: string, { image, audio }: PromptCapabilities): "ima
 /** Returns the content of an attachment in base64. */
 async function attachmentBase64(attachment: InlineAttachment | LocalAttachment): Promise<string> {
   return "data" in attachment ? attachment.data : readFile(attachment.path, "base64");
-}
-
-/** Decodes text. Returns null if the data is binary. */
-function decodeText(base64: string): string | null {
-  const bytes = Buffer.from(base64, "base64");
-  return bytes.includes(0) ? null : tryDecode(bytes, "utf-8");
 }
 
 /** Returns the name of the slash command with which a prompt starts; undefined if there is none. Pure. */

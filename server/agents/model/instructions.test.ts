@@ -21,6 +21,11 @@ test("the file is read in its encoding, and through a link within the workspace"
   expect(instructions).toContain('<file name="AGENTS.md">\nGrüße first.\n</file>');
 });
 
+test("a file that is not Unicode comes with the encoding that was assumed", async () => {
+  const instructions = await instructionsOf((path) => writeFile(path, "Die Regeln gelten für alle.", "latin1"));
+  expect(instructions).toMatch(/für alle.*read as ISO-8859-1/s);
+});
+
 test("a file that is missing, empty, binary or outside of the workspace adds nothing", async () => {
   const outside = join(await temporaryFolder(), "other");
   await writeFile(outside, "private");
@@ -32,7 +37,7 @@ test("a file that is missing, empty, binary or outside of the workspace adds not
 
 test("the model learns where a long file continues", async () => {
   expect(await instructionsOf((path) => writeFile(path, "Be brief.\n".repeat(500)), 2000)).toContain("Continue at line 101.");
-  expect(await instructionsOf((path) => writeFile(path, "x".repeat(LIMITS.fileBytes + 1)))).toContain("Read its beginning");
+  expect(await instructionsOf((path) => writeFile(path, "x".repeat(LIMITS.fileBytes + 1)))).toContain("Use a command to read its rest");
 });
 
 test("paths, folders and commands lead to the rules of their folders, within the workspace and outside of dependencies", async () => {

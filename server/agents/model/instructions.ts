@@ -2,11 +2,12 @@ import { posix } from "node:path";
 import type { ModelMessage } from "ai";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { fieldsOf } from "../../core/util/objects.ts";
+import type { ExtractedText } from "../../files/documents/extracted-text.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { ATTACHMENTS_FOLDER } from "../runtime/store-attachment.ts";
 import type { ToolGroup } from "./create-tools.ts";
-import { excerptOf, withNote } from "./tools/result-text.ts";
+import { documentNotes, excerptOf, withNote } from "./tools/result-text.ts";
 import { ToolFailure } from "./tools/tool.ts";
 import type { ToolCall } from "./tools/tool-set.ts";
 import type { WorkspaceFiles } from "./tools/workspace-files.ts";
@@ -63,19 +64,18 @@ interface InstructionSource {
 
 /** Returns a file with instructions as a model receives it. Empty if there is no such text file. */
 async function instructionsIn(path: string, { files, contextTokens, signal }: InstructionSource): Promise<string> {
-  let text: string;
+  let extracted: ExtractedText | null;
   try {
-    text = (await files.read(path, signal))?.text ?? "";
+    extracted = await files.extract(path, signal);
   } catch (error) {
-    if (error instanceof GatewayError && error.code === "FILE_TOO_LARGE")
-      return `${path} is very large. Read its beginning with a command.`;
     // The file is binary or a symlink out of the workspace, or the editor cannot read it.
     if (signal.aborted || error instanceof ToolFailure || error instanceof GatewayError || error instanceof AgentError) return "";
     throw error;
   }
-  if (text.trim() === "") return "";
-  const excerpt = excerptOf(text, 1, Number.POSITIVE_INFINITY, Math.min(MAX_FILE_UNITS, Math.floor(contextTokens / 2)));
-  return `<file name=${JSON.stringify(path)}>\n${withNote(excerpt.text, excerpt.note).trimEnd()}\n</file>`;
+  if (extracted === null || extracted.text.trim() === "") return "";
+  const excerpt = excerptOf(extracted.text, 1, Number.POSITIVE_INFINITY, Math.min(MAX_FILE_UNITS, Math.floor(contextTokens / 2)));
+  const note = `${excerpt.note} ${documentNotes(extracted)}`.trim();
+  return `<file name=${JSON.stringify(path)}>\n${withNote(excerpt.text, note).trimEnd()}\n</file>`;
 }
 
 /**

@@ -122,12 +122,17 @@ test("a file that cannot be imported at all fails with its reason, and one that 
   const repacked = await ada.import(await zipOf({ export: null, ...Object.fromEntries(inFolder), "__MACOSX/._export": "x" }));
   expect([countsOf(repacked), repacked.problems]).toEqual([{ sessions: "1 done" }, []]);
 
-  const systems = { utf8: (name: string) => `./${name.normalize("NFD")}`, cp866: (name: string) => `Мой\\${name.replaceAll("/", "\\")}` };
+  const systems = { utf8: (name: string) => `./${name.normalize("NFD")}`, cp437: (name: string) => `Büro\\${name.replaceAll("/", "\\")}` };
   for (const [encoding, rename] of Object.entries(systems)) {
     const id = randomUUID();
-    const own = { ...sessionOf(id, encoding), [`sessions/${id}/workspace/Отчёт.md`]: "x", [`sessions/${id}/workspace/.DS_Store`]: "x" };
+    const own = { ...sessionOf(id, encoding), [`sessions/${id}/workspace/Größe.md`]: "x", [`sessions/${id}/workspace/.DS_Store`]: "x" };
     const packed = Object.entries({ ...own, "manifest.json": manifestOf(own), "._manifest.json": "x" });
     const result = await ada.import(await zipWithNamesIn(encoding, Object.fromEntries(packed.map(([name, text]) => [rename(name), text]))));
     expect([countsOf(result), result.problems], encoding).toEqual([{ sessions: "1 done" }, []]);
   }
+
+  const id = randomUUID();
+  const russian = { ...sessionOf(id, "cp866"), [`sessions/${id}/workspace/Отчёт.md`]: "x" };
+  const misread = await ada.import(await zipWithNamesIn("cp866", { ...russian, "manifest.json": manifestOf(russian) }));
+  expect(JSON.stringify(misread.problems)).toContain("was read as CP437");
 });

@@ -6,11 +6,10 @@ import { crc32 } from "node:zlib";
 import { type Entry, openPromise, type ZipFile as ZipReader } from "yauzl";
 import { ZipFile } from "yazl";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { encodingOf, tryDecode } from "../../../packages/text-files/decode-text.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
-import { isTopFile, nameDecoder, storedName } from "../../core/util/archive-names.ts";
+import { entryName } from "../../core/util/archive-names.ts";
 import { syncPath } from "../../core/util/files.ts";
-import { checkPath, invalidSkill, isIgnored, quoted, SKILL_FILE } from "./file-rules.ts";
+import { checkPath, invalidSkill, isIgnored, quoted } from "./file-rules.ts";
 import type { RawFile } from "./skill-files.ts";
 
 /** Maximum number of entries, including those of operating systems and folders. */
@@ -37,9 +36,8 @@ export async function unpack(path: string): Promise<RawFile[]> {
     const files: RawFile[] = [];
     const total = new TotalSize();
     const entries = await Array.fromAsync(zip.eachEntry()).catch(damaged);
-    const decode = await nameDecoder(entries.map(storedName), () => instructionsOf(zip, entries));
     for (const entry of entries) {
-      const name = decode(storedName(entry));
+      const { name, isNameAssumed } = entryName(entry);
       if (isIgnored(name)) continue;
       const checked = checkPath(name);
       const mode = entry.externalFileAttributes >>> 16;
@@ -47,7 +45,7 @@ export async function unpack(path: string): Promise<RawFile[]> {
       if (name.endsWith("/")) continue;
       if (entry.isEncrypted()) throw invalidSkill("The archive has a password. Pack the folder without one.");
       const content = await readEntry(zip, entry, total);
-      files.push({ path: checked, content, isExecutable: (mode & EXECUTABLE_BITS) !== 0 });
+      files.push({ path: checked, content, isExecutable: (mode & EXECUTABLE_BITS) !== 0, isNameAssumed });
       if (files.length > LIMITS.skillFiles) throw invalidSkill(`The skill has more than ${LIMITS.skillFiles} files. Leave out some.`);
     }
     return files;
@@ -128,14 +126,6 @@ export async function listPacked(path: string): Promise<{ path: string; size: nu
   } finally {
     zip.close();
   }
-}
-
-/** Returns the text of `SKILL.md`; empty if it cannot be used, which later checks report. */
-async function instructionsOf(zip: ZipReader, entries: readonly Entry[]): Promise<string> {
-  const entry = entries.find((one) => isTopFile(storedName(one), SKILL_FILE));
-  if (entry === undefined || entry.isEncrypted() || entry.uncompressedSize > LIMITS.skillTextBytes) return "";
-  const content = await readEntry(zip, entry, new TotalSize());
-  return tryDecode(content, encodingOf(content)) ?? "";
 }
 
 async function readEntry(zip: ZipReader, entry: Entry, total: TotalSize): Promise<Buffer> {

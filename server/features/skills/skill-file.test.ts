@@ -28,7 +28,6 @@ const SAVED = withHeader("name: cafe", "description: Café – 日本 👍");
 test.each([
   ["UTF-8 with a mark", Buffer.from(`\uFEFF${SAVED}`)],
   ["UTF-16", Buffer.from(`\uFEFF${SAVED}`, "utf16le")],
-  ["UTF-16 without a mark", Buffer.from(SAVED, "utf16le")],
   ["lines of Windows", Buffer.from(SAVED.replaceAll("\n", "\r\n"))],
   ["empty lines at the top", Buffer.from(`\n \n${SAVED}`)],
 ])("a file saved as %s becomes the same text", (_, bytes) => {

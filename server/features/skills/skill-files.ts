@@ -1,5 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
+import { ASSUMED_NAME } from "../../core/util/archive-names.ts";
 import { invalidSkill, quoted, SKILL_FILE } from "./file-rules.ts";
 import { readSkillFile, type SkillHeader } from "./skill-file.ts";
 
@@ -9,6 +10,8 @@ export interface RawFile {
   readonly path: string;
   readonly content: Buffer;
   readonly isExecutable: boolean;
+  /** Whether the name in an archive was not Unicode. */
+  readonly isNameAssumed?: boolean;
 }
 
 /** The files of a valid skill. */
@@ -44,8 +47,12 @@ export function skillFiles(given: readonly RawFile[]): SkillFiles {
     );
   }
   const { header, text } = readSkillFile(skillFile.content, folder);
+  // The folder around the files is not kept, so its name does not matter.
+  const [assumed, ...others] = files.filter(({ path, isNameAssumed }) => isNameAssumed && /\P{ASCII}/u.test(path));
+  const more = others.length === 0 ? "" : ` and ${others.length} more`;
+  const warning = assumed && `${quoted(assumed.path)}${more}: ${ASSUMED_NAME}`;
   return {
-    header,
+    header: warning === undefined ? header : { ...header, warnings: [...(header.warnings ?? []), warning] },
     files: files.map((file) => ({
       ...file,
       content: file === skillFile ? Buffer.from(text) : file.content,

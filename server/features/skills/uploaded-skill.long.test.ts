@@ -15,7 +15,7 @@ async function upload(files: Readonly<Record<string, string | Buffer>>) {
     return { name: givenName.slice(givenName.lastIndexOf("/") + 1), givenName, mimeType: "", size: content.length, hash: "", path };
   });
   const { header, files: read } = await uploadedSkill(await Promise.all(received));
-  return { name: header.name, paths: read.map(({ path }) => path) };
+  return { name: header.name, paths: read.map(({ path }) => path), warnings: header.warnings };
 }
 
 test("files of a form keep their folders, with and without one around them", async () => {
@@ -33,18 +33,12 @@ test("names from macOS are UTF-8 without the flag, and decomposed", async () => 
   expect((await upload({ "a.zip": archive })).paths).toEqual(["Größe.md", "SKILL.md", "ガイド.md"]);
 });
 
-test.each([
-  ["cp437", "Maße.md", "Read all files."],
-  ["cp850", "Søknad.md", "Les Søknad.md."],
-  ["cp852", "Błędy.md", "Zobacz Błędy.md, które są też ważne."],
-  ["cp866", "Отчёт.md", "Прочитай все файлы. ├── docs"],
-  ["cp932", "一覧表", "一覧表を読んでください。"],
-  ["cp936", "说明.md", "请先阅读说明。"],
-  ["cp949", "안내.md", "안내를 읽으세요."],
-  ["cp950", "功能.md", "請閱讀功能說明。"],
-])("names from Windows have backslashes, and are in %s", async (codePage, name, text) => {
-  const archive = await zipWithNamesIn(codePage, { "a\\SKILL.md": skillText("a") + text, "a\\docs\\": "", [`a\\docs\\${name}`]: "x" });
-  expect((await upload({ "a.zip": archive })).paths).toEqual(["SKILL.md", `docs/${name}`]);
+test("names from Windows have backslashes, and a warning names the code page that was assumed", async () => {
+  const archive = await zipWithNamesIn("cp850", { "a\\SKILL.md": skillText("a"), "a\\docs\\": "", "a\\docs\\Maße.md": "x" });
+  expect(await upload({ "a.zip": archive })).toMatchObject({
+    paths: ["SKILL.md", "docs/Maße.md"],
+    warnings: [expect.stringMatching(/^"docs\/Maße.md": .* CP437/)],
+  });
 });
 
 /** Puts another name of the same length into an archive, which no proper program would write. */

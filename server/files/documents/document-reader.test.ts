@@ -1,4 +1,3 @@
-import fc from "fast-check";
 import iconv from "iconv-lite";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
@@ -9,46 +8,25 @@ const reader = new DocumentReader("acme");
 const extract = (bytes: Buffer, maxLength?: number) => reader.extract(bufferSource(bytes), maxLength);
 const linesOf = async (bytes: Buffer) => (await extract(bytes))?.text.split(/ *\n+/);
 
-test.each([
-  ["utf-8", "\ufeffGrüße 😀\r\n"],
-  ["utf-16le", "\ufeffGrüße 😀\r\n"],
-  ["utf-16be", "Grüße\r\n"],
-  ["utf-16le", "Привет, мир\r\n"],
-  ["windows-1252", "Grüße\r\n"],
-  ["windows-1252", "5 € für José, Søren, François, Peña\n"],
-  ["windows-1250", "Zażółć gęślą jaźń\n"],
-  ["windows-1251", "ИВАНОВ;Москва;100\n"],
-  ["windows-1253", "Καλημέρα κόσμε\n"],
-  ["windows-1254", "Kira sözleşmesi kasımda\n"],
-  ["windows-1255", "שלום עולם\n"],
-  ["windows-1256", "مرحبا بالعالم\n"],
-  ["koi8-r", "Договор аренды\n"],
-  ["shift_jis", "名前,住所\n山田,東京\n"],
-  ["gbk", "int count; // 初始化变量\n"],
-  ["big5", "租約於十一月到期\n"],
-  ["euc-kr", "이름,주소\n홍길동,서울\n"],
-])("%s is read, cut and written back: %j", async (encoding, marked) => {
-  const [bytes, text] = [iconv.encode(marked, encoding), marked.replace("\ufeff", "")];
-  expect(await extract(bytes)).toMatchObject({ text, isCut: false, problems: [] });
-  expect(await extract(iconv.encode(marked + text.repeat(999), encoding), text.length)).toMatchObject({ text, isCut: true, problems: [] });
-  const document = await reader.decode(bytes);
-  expect(document?.text).toBe(text);
-  expect(document && (await reader.encode(document))).toEqual(bytes);
+test.each(["utf-8", "utf-16le", "utf-16be"])("%s with a byte order mark is read, and cut within any character", async (encoding) => {
+  const text = "Grüße 😀\r\n";
+  expect(await extract(iconv.encode(`\ufeff${text}`, encoding))).toEqual({ text, isCut: false, problems: [] });
+  const long = iconv.encode(`\ufeff${"😀".repeat(9999)}`, encoding);
+  for (const length of [2, 3, 4, 5]) {
+    expect(await extract(long, length)).toEqual({ text: "😀".repeat(Math.floor(length / 2)), isCut: true, problems: [] });
+  }
 });
 
-test("UTF-8 with a stray NUL is not read as UTF-16", async () => {
-  expect(await extract(Buffer.from("The loaf weighs one pound.\0\nBake it.\n\n"))).toBeNull();
+test("a text that is not Unicode names the assumed encoding, however late its first such byte comes", async () => {
+  const text = `${"1;2\n".repeat(50_000)}${"Договор аренды заканчивается в ноябре.\n".repeat(500)}`;
+  const problems = [expect.stringContaining("read as windows-1251")];
+  expect(await extract(iconv.encode(text, "windows-1251"))).toEqual({ text, isCut: false, problems });
 });
 
-test("any bytes are binary, or a text that is written with the same bytes", async () => {
-  const anyBytes = fc.oneof(fc.uint8Array({ maxLength: 40 }), fc.uint8Array({ min: 32, maxLength: 40 }));
-  await fc.assert(
-    fc.asyncProperty(anyBytes, async (bytes) => {
-      const document = await reader.decode(Buffer.from(bytes));
-      if (document !== null) expect(await reader.encode(document)).toEqual(Buffer.from(bytes));
-    }),
-  );
-  for (const binary of ["a\0b", "\x89PNG\r\n\x1a\n"]) expect(await extract(Buffer.from(binary, "latin1"))).toBeNull();
+test("a binary file has no text", async () => {
+  for (const binary of ["a\0b", "\x89PNG\r\n\x1a\n", `${"für ".repeat(2000)}\0`]) {
+    expect(await extract(Buffer.from(binary, "latin1"))).toBeNull();
+  }
 });
 
 test("a PDF has its pages, and names those without text", async () => {
@@ -105,7 +83,6 @@ test("content that cannot be read is reported, and the rest is kept", async () =
   });
   expect(await extract(truncated)).toMatchObject(failed("# Rent\nA1: 900", "damaged"));
   expect(await extract(Buffer.from("d0cf11e0a1b11ae1", "hex"))).toMatchObject(failed("", "password"));
-  expect(await extract(Buffer.concat([Buffer.from("Grüße"), Buffer.from([0xff])]))).toMatchObject(failed("Grüße\ufffd", "not valid"));
   const ofSize = (size: number) => reader.extract({ ...bufferSource(pdfOf("One")), size });
   expect(await ofSize(LIMITS.documentBytes)).toMatchObject({ text: "One" });
   expect(await ofSize(LIMITS.documentBytes + 1)).toMatchObject(failed("", "maximum size"));

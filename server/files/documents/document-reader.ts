@@ -1,11 +1,11 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { decodeLossily, encodingOf } from "../../../packages/text-files/decode-text.ts";
 import { TaskPool } from "../../core/threads/task-pool.ts";
 import { TaskLimitError } from "../../core/threads/task-protocol.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { detectContainer } from "./container.ts";
 import type { DocumentTasks } from "./documents.worker.ts";
 import { cutTo, type ExtractedText, unreadable } from "./extracted-text.ts";
-import { decodeUnicode, isBinary, MARK, type TextDocument, withoutLastCharacter } from "./text-document.ts";
 
 /** A file that is loaded only as far as necessary. */
 export interface DocumentSource {
@@ -17,8 +17,13 @@ export interface DocumentSource {
 
 /** Maximum size of a character in UTF-8, per UTF-16 code unit. */
 const BYTES_PER_UNIT = 3;
-/** Room for signatures, and for the end that `withoutLastCharacter` removes. */
+/** Room for signatures, and for an incomplete character at the end. */
 const EXTRA_BYTES = 4096;
+/** Number of bytes in which `BINARY` is sought. */
+const SNIFFED_BYTES = 4096;
+/** Control characters that no text contains. Those of terminals, and the end-of-file mark of DOS, are allowed. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: they distinguish binary files from texts
+const BINARY = /[\u0000-\u0006\u0010-\u0019\u001c-\u001f]|\u001a(?!$)/;
 
 const threads = new TaskPool<DocumentTasks>(new URL("./documents.worker.ts", import.meta.url), {
   timeMs: LIMITS.documentTime,
@@ -31,6 +36,11 @@ export function bufferSource(bytes: Buffer): DocumentSource {
   return { size: bytes.length, read: async (length) => bytes.subarray(0, length) };
 }
 
+/** Whether a file that is not valid Unicode is certainly not text, judged by its start. Pure. */
+export function isBinary(bytes: Buffer): boolean {
+  return BINARY.test(decodeLossily(bytes.subarray(0, SNIFFED_BYTES)));
+}
+
 /** Converts the files of a tenant to text. Everything except valid Unicode is decoded in a thread with limited time and memory. */
 export class DocumentReader {
   readonly #tenantId: string;
@@ -41,7 +51,7 @@ export class DocumentReader {
   }
 
   /**
-   * Returns the text of a PDF, a Word or Excel file, or a text file in any encoding; null for other files.
+   * Returns the text of a PDF, a Word or Excel file, or a text file; null for other files.
    *
    * @param wantedLength maximum length in UTF-16 units
    * @throws the errors of the source
@@ -52,7 +62,7 @@ export class DocumentReader {
     const isWhole = head.length >= source.size;
     const container = detectContainer(head);
     if (container === null) {
-      const extracted = await this.#plainText(isWhole ? head : withoutLastCharacter(head), maxLength);
+      const extracted = await this.#plainText(head, isWhole, maxLength);
       return extracted && { ...extracted, isCut: extracted.isCut || !isWhole };
     }
     if (container === "compound") {
@@ -65,22 +75,17 @@ export class DocumentReader {
     return this.#inThread(container, isWhole ? bufferSource(head) : source, maxLength);
   }
 
-  /** Decodes a text file for an edit: `encode` restores every byte. Returns null for a binary file. */
-  async decode(bytes: Buffer): Promise<TextDocument | null> {
-    return decodeUnicode(bytes) ?? (isBinary(bytes) ? null : threads.run(this.#tenantId, "decode", bytes));
-  }
-
-  /** Encodes a text file. Returns null if its encoding lacks one of the characters. */
-  async encode({ text, format }: TextDocument): Promise<Buffer | null> {
-    if (format.encoding === "utf-8") return Buffer.from(format.hasMark ? MARK + text : text);
-    const bytes = await threads.run(this.#tenantId, "encode", { text, format });
-    return bytes && Buffer.from(bytes);
-  }
-
-  async #plainText(bytes: Buffer, maxLength: number): Promise<ExtractedText | null> {
-    const unicode = decodeUnicode(bytes);
-    if (unicode !== null) return cutTo({ text: unicode.text, isCut: false, problems: [] }, maxLength);
-    return isBinary(bytes) ? null : this.#inThread("text", bufferSource(bytes), maxLength);
+  async #plainText(bytes: Buffer, isWhole: boolean, maxLength: number): Promise<ExtractedText | null> {
+    let text: string;
+    try {
+      text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes, { stream: !isWhole });
+    } catch {
+      return isBinary(bytes) ? null : this.#inThread("text", bufferSource(bytes), maxLength);
+    }
+    // Logs and exports contain a few control characters.
+    const head = text.slice(0, SNIFFED_BYTES);
+    if (text.includes("\0") || head.split(BINARY).length - 1 > head.length / 4) return null;
+    return cutTo({ text, isCut: false, problems: [] }, maxLength);
   }
 
   async #inThread(task: "pdf" | "zip" | "text", source: DocumentSource, maxLength: number): Promise<ExtractedText | null> {

@@ -1,7 +1,6 @@
 import { serveTasks } from "../../core/threads/serve-tasks.ts";
 import { asBuffer } from "../../core/threads/task-protocol.ts";
 import { cutTo, type ExtractedText, TextCollector } from "./extracted-text.ts";
-import type { TextDocument } from "./text-document.ts";
 
 interface Extraction {
   request: { bytes: Uint8Array; maxLength: number };
@@ -12,8 +11,6 @@ export interface DocumentTasks {
   pdf: Extraction;
   zip: Extraction;
   text: Extraction;
-  decode: { request: Uint8Array; result: TextDocument | null };
-  encode: { request: TextDocument; result: Uint8Array | null };
 }
 
 serveTasks<DocumentTasks>({
@@ -29,13 +26,5 @@ serveTasks<DocumentTasks>({
     const { legacyText } = await import("./legacy-text.ts");
     const extracted = legacyText(asBuffer(bytes));
     return extracted && cutTo(extracted, maxLength);
-  },
-  async decode(bytes) {
-    const { decodeLosslessly } = await import("./legacy-text.ts");
-    return decodeLosslessly(asBuffer(bytes));
-  },
-  async encode(document) {
-    const { encode } = await import("./legacy-text.ts");
-    return encode(document);
   },
 });

@@ -12,12 +12,10 @@ export interface ExtractedText {
   readonly text: string;
   /** Whether the document continues after the text. */
   readonly isCut: boolean;
-  /** Sentences about content that cannot be read, for people and models. */
+  /** Sentences about content that cannot be read or may be misread, for people and models. */
   readonly problems: readonly string[];
   /** Number of pages, for a PDF that can be opened. */
   readonly pages?: number;
-  /** Legacy encoding of a text file, which is a guess. */
-  readonly encoding?: string;
 }
 
 export function unreadable(problem: string): ExtractedText {

@@ -46,6 +46,14 @@ test.each([
   expect(await readdir(incoming)).toEqual([]);
 });
 
+test("a name that is not UTF-8 is rejected", async () => {
+  async function* form(): AsyncGenerator<Uint8Array> {
+    yield Buffer.from(`${part("Grüße.txt", "x")}\r\n--b--`, "latin1");
+  }
+  const details = [{ path: "/body", message: expect.stringContaining("UTF-8") }];
+  await expect(receiveForm({ incoming: await temporaryFolder() }, form(), TYPE)).rejects.toMatchObject({ details });
+});
+
 test("a file and a form may have their maximum sizes; one byte more is rejected and leaves nothing", async () => {
   const incoming = join(await temporaryFolder(), "incoming");
   const receive = (...contents: string[]) => {

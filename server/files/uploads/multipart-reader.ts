@@ -95,9 +95,9 @@ function decodeHeaders(raw: RawHeaders): Map<string, string> {
   return new Map(Object.entries(raw).map(([name, values]) => [name.trim(), headerText(Buffer.from(values.at(-1) ?? "", "latin1")).trim()]));
 }
 
-/** Decodes headers: UTF-8, or the code page of old programs. */
 function headerText(bytes: Buffer): string {
-  return new TextDecoder(isUtf8(bytes) ? "utf-8" : "windows-1252", { ignoreBOM: true }).decode(bytes);
+  if (!isUtf8(bytes)) throw malformed("must have the names of its files, and all other headers of its parts, in UTF-8");
+  return bytes.toString();
 }
 
 function malformed(message: string): GatewayError {

@@ -137,7 +137,8 @@ test("an upload survives a restart, and is discarded with its reservation a day 
 test.each([
   ["", { name: "file", mimeType: null, purpose: "prompt" }],
   ["name w6QudHh0, type dGV4dC9jc3Y=,is_confidential,", { name: "ä.txt", mimeType: "text/csv" }],
-  ["filename 5C50eHQ=,keep dHJ1ZQ==", { name: "ä.txt", purpose: "keep" }],
+  ["filename w6QudHh0,keep dHJ1ZQ==", { name: "ä.txt", purpose: "keep" }],
+  ["filename 5C50eHQ=", null],
   ["filename ,__proto__ YQ==", { name: "file" }],
   ["filename a.txt", null],
   ["filename YQ== YQ==", null],

@@ -66,8 +66,8 @@ export function readMetadata(header = ""): UploadMetadata {
     if (key === undefined) throw invalid("must be pairs of a key and a value in base64, separated by commas");
     if (values.has(key)) throw invalid("must not have a key twice");
     const bytes = Buffer.from(encoded, "base64");
-    // `btoa` of browsers encodes Latin-1.
-    values.set(key, bytes.toString(isUtf8(bytes) ? "utf8" : "latin1"));
+    if (!isUtf8(bytes)) throw invalid("must have values in UTF-8");
+    values.set(key, bytes.toString());
   }
   const { filename, name, filetype, type, fingerprint = null, keep = "false", purpose } = Object.fromEntries(values);
   if (keep !== "true" && keep !== "false") throw invalid("must have true or false as the value of keep");

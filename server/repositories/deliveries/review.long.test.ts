@@ -99,7 +99,7 @@ test("every kind of file is listed, compared and patched, and later pages keep t
   const diff = (path: string) => call<FileDiff>("GET", `/changes/diff?${range}&path=${encodeURIComponent(path)}`);
   expect((await diff("crlf")).hunks).toEqual([{ oldStart: 1, oldLines: 2, newStart: 1, newLines: 2, lines: [" a\r", "-b\r", "+c\r"] }]);
   expect((await diff("gone")).hunks).toMatchObject([{ newStart: 0, lines: ["-bye", "\\ No newline at end of file"] }]);
-  expect(await diff("n\\xe9")).toMatchObject({ newContent: "café\n" });
+  expect(await diff("n\\xe9")).toMatchObject({ newContent: "café\n", assumedEncoding: "ISO-8859-1" });
   expect(await diff("huge")).toEqual({ hunks: [], binary: false, tooLarge: true });
   expect(await diff("later")).toMatchObject({ code: "FILE_NOT_FOUND" });
   expect(await call("GET", `/changes/patch?from=${first.from}&to=${"1".repeat(40)}`)).toMatchObject({ code: "NOT_FOUND" });

@@ -1,3 +1,4 @@
+import { isUtf8 } from "node:buffer";
 import type { ChangedFile } from "../../../generated/gateway/types.ts";
 import { redactSecrets } from "../../core/security/redact-secrets.ts";
 import { shortened } from "../../core/util/text.ts";
@@ -43,7 +44,7 @@ export async function wholeDiff(git: Git, from: string, to: string, files: reado
   const patch = await patchOf(git, from, to, written.length === files.length ? [] : pathsOf(written));
   if (patch.length > EXCERPT_UNITS * excerpts) return null;
   const text = decodeLines(patch);
-  return /^Binary files /m.test(text) || POINTER.test(text) || redactSecrets(text) !== text ? null : text;
+  return /^Binary files /m.test(text) || POINTER.test(text) || redactSecrets(text) !== text ? null : encodingNote(patch) + text;
 }
 
 /** Returns a patch of some files that fits into a prompt. @throws GitError */
@@ -80,5 +81,10 @@ export function sharedExcerpt(patch: Buffer): string {
     if (length > share) break;
     room -= length;
   }
-  return parts.map((part) => redactSecrets(shortened(part, share)).trimEnd()).join("\n");
+  return encodingNote(patch) + parts.map((part) => redactSecrets(shortened(part, share)).trimEnd()).join("\n");
+}
+
+/** Returns the line that tells an agent how `decodeLines` reads a patch. Empty for UTF-8. */
+function encodingNote(patch: Buffer): string {
+  return isUtf8(patch) ? "" : "[Lines that are not UTF-8 are shown as ISO-8859-1, which may be wrong.]\n";
 }

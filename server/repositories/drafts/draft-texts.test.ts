@@ -85,9 +85,13 @@ test.each([
   expect(chooseTemplate(paths)).toBe(paths[index]);
 });
 
-test("templates are read in any encoding, without front matter, and as forms", () => {
+test("an excerpt names the encoding that was assumed", () => {
+  expect(sharedExcerpt(Buffer.from("diff --git a\n+Größe\n", "latin1"))).toMatch(/^\[.*ISO-8859-1.*]\ndiff --git a\n\+Größe$/);
+});
+
+test("templates are read as Unicode, without front matter, and as forms", () => {
   expect(templateText(Buffer.from("\ufeff--- \r\nname: PR\r\n--- \r\n## Größe\r\n", "utf16le"), "a.md")).toBe("## Größe");
-  expect(templateText(Buffer.from("## Größe", "latin1"), "a.md")).toBe("## Größe");
+  expect(templateText(Buffer.from("## Größe", "latin1"), "a.md")).toBe("## Gr\ufffd\ufffde");
   const form = 'body:\n  - attributes:\n      label: "Why"\n      options:\n        - label: Tested\n';
   expect(templateText(Buffer.from(form), "a.yml")).toBe("### Why\n\n- [ ] Tested");
 });

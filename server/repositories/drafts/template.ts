@@ -1,5 +1,5 @@
-import { decodeText, TextFileError } from "../../../packages/text-files/decode-text.ts";
-import { decodeLines, type Git } from "../../sessions/git/git.ts";
+import { decodeLossily } from "../../../packages/text-files/decode-text.ts";
+import type { Git } from "../../sessions/git/git.ts";
 
 /** Folders in which Gitea, Forgejo and GitHub look, in the order of their precedence. */
 const FOLDERS = [".forgejo/", ".gitea/", ".github/", "", "docs/"];
@@ -33,19 +33,10 @@ export function chooseTemplate(paths: readonly string[]): string | undefined {
 
 /** Converts a template to the text of a description: Gitea's front matter is removed, and the fields of its forms become headings. Pure. */
 export function templateText(bytes: Buffer, path: string): string {
-  const text = decoded(bytes, path).replace(/\r\n?/g, "\n");
+  const text = decodeLossily(bytes).replaceAll("\0", "").replace(/\r\n?/g, "\n");
   if (!/\.ya?ml$/i.test(path)) return text.replace(/^---[ \t]*\n(?=\w+:)[\s\S]*?\n---[ \t]*\n/, "").trim();
   const labels = [...text.matchAll(/^ +(- )?label: *(\S.*)$/gm)];
   return labels
     .map(([, isOption, label = ""]) => `${isOption ? "- [ ]" : "###"} ${label.trim().replace(/^(["'])(.*)\1$/, "$2")}`)
     .join("\n\n");
-}
-
-function decoded(bytes: Buffer, path: string): string {
-  try {
-    return decodeText(bytes, path);
-  } catch (error) {
-    if (error instanceof TextFileError) return decodeLines(bytes).replaceAll("\0", "");
-    throw error;
-  }
 }

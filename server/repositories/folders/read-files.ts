@@ -1,4 +1,4 @@
-import { encodingOf } from "../../../packages/text-files/decode-text.ts";
+import { decodeLossily } from "../../../packages/text-files/decode-text.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { readInside } from "../../files/workspace/workspace-path.ts";
 
@@ -18,15 +18,10 @@ export async function readFiles(folder: string, paths: readonly string[]): Promi
   return contents;
 }
 
-/** Returns the text of a file in its own encoding. Pure. */
-export function textOf(content: Buffer): string {
-  return new TextDecoder(encodingOf(content)).decode(content);
-}
-
 /** Returns the lines by which a person judges a file. Pure. @param content see `FileContents` */
 export function linesOf(content: Buffer | null): string[] {
   if (content === null) return ["(a link, a folder or a very large file)"];
-  return textOf(content)
+  return decodeLossily(content)
     .split(/[\r\n]+/)
     .filter((line) => line.trim() !== "");
 }

@@ -1,11 +1,12 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { detectSetup, isManifest, isProjectFile } from "../../../packages/project-setup/detect-setup.ts";
+import { decodeLossily } from "../../../packages/text-files/decode-text.ts";
 import { isProgram } from "../../agents/agent-problems.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { Git } from "../../sessions/git/git.ts";
 import { folderGit } from "../folders/folder-git.ts";
-import { type FileContents, MAX_FILE_BYTES, readFiles, textOf } from "../folders/read-files.ts";
+import { type FileContents, MAX_FILE_BYTES, readFiles } from "../folders/read-files.ts";
 import type { Remote } from "../remotes/remote.ts";
 import { committedTree, listRecords, readEntries, workingPaths } from "../remotes/remote-paths.ts";
 import { parseSetup, SETUP_FILES } from "./setup-file.ts";
@@ -55,7 +56,7 @@ export async function examine(remote: Remote, ref?: string): Promise<Findings> {
   const hasUv = remote.isOwn === true && (await isProgram("uv", process.env["PATH"] ?? ""));
   return {
     file: await parseSetup(await withLocalFiles(await files.read(SETUP_FILES), folder)),
-    detected: detectSetup(new Map(paths.map((path) => [path, textOf(manifests.get(path) ?? Buffer.alloc(0))])), { hasUv }),
+    detected: detectSetup(new Map(paths.map((path) => [path, decodeLossily(manifests.get(path) ?? Buffer.alloc(0))])), { hasUv }),
     localFiles: folder === null ? [] : await filtered(await listRecords(folderGit(folder), listIgnored), isLocalFile),
   };
 }

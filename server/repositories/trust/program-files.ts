@@ -1,12 +1,13 @@
 import { posix } from "node:path";
 import type { AgentConfig, TrustRequest } from "../../../generated/gateway/types.ts";
+import { decodeLossily } from "../../../packages/text-files/decode-text.ts";
 import { UNTESTED_PROGRAMS } from "../../agents/agent-programs.ts";
 import { homeFactsOf, KNOWN_HOMES, knownAgentOf } from "../../agents/known-agents.ts";
 import { parseConfig } from "../../agents/sandbox/keys/config-fields.ts";
 import { redactSecrets } from "../../core/security/redact-secrets.ts";
 import { foldCase } from "../../files/workspace/spellings.ts";
 import type { Programs } from "../folders/folder-programs.ts";
-import { linesOf, readFiles, textOf } from "../folders/read-files.ts";
+import { linesOf, readFiles } from "../folders/read-files.ts";
 
 /* Recognizes the files of a repository by which agents start programs, skip questions or use another model. In doubt, a file does. */
 
@@ -59,7 +60,7 @@ export function isAmong(entries: readonly string[], path: string): boolean {
 export async function programsIn(path: string, content: Buffer | null): Promise<string[] | null> {
   const lines = linesOf(content);
   if (content === null) return lines;
-  const fields = isSettings(path) ? await parseConfig(textOf(content), path).catch(() => null) : null;
+  const fields = isSettings(path) ? await parseConfig(decodeLossily(content), path).catch(() => null) : null;
   if (fields === null && !/\.md$/i.test(path)) return lines;
   const found =
     fields === null

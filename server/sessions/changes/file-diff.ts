@@ -1,3 +1,4 @@
+import { isUtf8 } from "node:buffer";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DiffHunk, FileDiff } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -59,7 +60,8 @@ export async function fileDiff(git: Git, before: TreeFile | null, after: TreeFil
       ? replacement(oldContent ?? "", newContent ?? "")
       : await parseHunks(await git.bytes(["diff", ...options, before.id, after.id]));
   await pauseIfLarge({ length: (oldContent?.length ?? 0) + (newContent?.length ?? 0) });
-  return { hunks, binary, ...omitUndefined({ oldContent, newContent }) };
+  const assumedEncoding = versions.every((version) => version === null || isUtf8(version.bytes)) ? undefined : ("ISO-8859-1" as const);
+  return { hunks, binary, ...omitUndefined({ assumedEncoding, oldContent, newContent }) };
 }
 
 function hasTooManyLines(bytes: Buffer): boolean {

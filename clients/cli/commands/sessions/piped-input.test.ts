@@ -35,6 +35,7 @@ test("with --stdin, input may begin at any time", async () => {
 
 test("input follows the prompt as long as it fits and is text", () => {
   expect(withInput("Why?", Buffer.from("  ERROR\n"))).toEqual({ text: "Why?\n\n  ERROR" });
+  expect(withInput("Why?", Buffer.from("\ufeffGrüße\r\n", "utf16le"))).toEqual({ text: "Why?\n\nGrüße" });
   expect(withInput("Why?", Buffer.from("\n"))).toEqual({ text: "Why?" });
   expect(withInput("Why?", Buffer.alloc(99_994, "x")).text).toHaveLength(100_000);
   expect(withInput("Why?", Buffer.alloc(99_995, "x"))).toMatchObject({ text: "Why?", file: { name: "stdin.txt", size: 99_995 } });

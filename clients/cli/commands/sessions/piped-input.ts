@@ -1,7 +1,7 @@
-import { isUtf8 } from "node:buffer";
 import { fstatSync } from "node:fs";
 import type { Readable } from "node:stream";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
+import { decodeUnicode } from "../../../../packages/text-files/decode-text.ts";
 import type { Options } from "../../arguments.ts";
 import { UsageError } from "../../errors.ts";
 
@@ -39,7 +39,8 @@ export async function readPrompt(argument: string, { stdin: waits }: { stdin: bo
   const patienceMs = waits || stats.isCharacterDevice() ? null : PATIENCE_MS[stats.isSocket() ? "socket" : "pipe"];
   const notify = (message: string) => process.stderr.write(`${message}\n`);
   const input = hasInput ? await readPipedInput(process.stdin, { patienceMs, notify }) : Buffer.alloc(0);
-  const text = given === "" ? new TextDecoder().decode(input) : given;
+  const text = given === "" ? decodeUnicode(input) : given;
+  if (text === null) throw new UsageError("The prompt on standard input is not text in UTF-8 or UTF-16. Convert it to UTF-8.");
   if (text.trim() === "") throw new UsageError("The prompt is empty.");
   return given === "" ? { text } : withInput(given, input);
 }
@@ -80,8 +81,8 @@ function silenceError(patienceMs: number): UsageError {
 /** Adds input to a prompt: below its text, or as a file if it is too long for that or is not text. Pure. */
 export function withInput(prompt: string, input: Buffer): Prompt {
   const asFile = (name: string, type: string) => ({ text: prompt, file: new File([new Uint8Array(input)], name, { type }) });
-  if (!isUtf8(input) || input.includes(0)) return asFile("stdin.bin", "");
-  const added = input.toString().trimEnd();
+  const added = decodeUnicode(input)?.trimEnd();
+  if (added === undefined) return asFile("stdin.bin", "");
   const text = added === "" ? prompt : `${prompt}\n\n${added}`;
   return added === "" || text.length <= SCALARS.Prompt.maxLength ? { text } : asFile("stdin.txt", "text/plain");
 }

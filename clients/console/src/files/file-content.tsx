@@ -61,7 +61,9 @@ export function FileContent({ file: { sessionId, path }, content, isSource, line
         </p>
       )}
       {decoded.encoding === "unknown" && (
-        <p class="file-notice">This file is not UTF-8 or UTF-16. Some characters may be shown incorrectly, so it cannot be edited here.</p>
+        <p class="file-notice">
+          This file is not UTF-8 or UTF-16. It is shown as Windows-1252, which may be wrong, so it cannot be edited here.
+        </p>
       )}
       <SourceView
         code={decoded.text}

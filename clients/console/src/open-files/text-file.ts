@@ -6,7 +6,7 @@ export interface TextFile {
   readonly text: string;
   /** Text with the line endings of the file. */
   readonly original: string;
-  /** `unknown` if the bytes are not valid Unicode. They are then shown as Latin-1, and cannot be written again. */
+  /** `unknown` if the bytes are not valid Unicode. They are then shown as Windows-1252, and cannot be written again. */
   readonly encoding: "utf-8" | "utf-16le" | "utf-16be" | "unknown";
   /** Whether the file begins with a byte order mark. */
   readonly hasMark: boolean;

@@ -77,7 +77,12 @@ export async function promptMessage(
     parts.push(...(part ? [part] : []), filePart(file, null, file.path));
     if (problems.length === 0) continue;
     const description = `${file.name}: ${problems.join(" ")}`;
-    notices.push({ type: "agent.notice", severity: "warning", title: "The model has not received all of an attachment.", description });
+    notices.push({
+      type: "agent.notice",
+      severity: "warning",
+      title: "The model may not have received an attachment as it is.",
+      description,
+    });
   }
   return { message: userMessage(text, parts), notices };
 }

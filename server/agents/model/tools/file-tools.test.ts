@@ -79,10 +79,25 @@ test("encoding, byte order mark and line ends of a file are kept", async () => {
   expect((await readFile(path)).toString("utf16le")).toBe("\ufeffGrüße\r\nan fast alle\r\n");
   await call("write_file", { path: "f", content: "a\nb\n" });
   expect((await readFile(path)).toString("utf16le")).toBe("\ufeffa\r\nb\r\n");
-  await writeFile(path, Buffer.from("Grüße", "latin1"));
-  expect((await call("edit_file", { path: "f", old_text: "Grüße", new_text: "Привет" })).text).toContain("code page lacks a character");
-  await call("edit_file", { path: "f", old_text: "Gr", new_text: "gr" });
-  expect(await readFile(path, "latin1")).toBe("grüße");
+  for (const bytesOf of [(text: string) => Buffer.from(text), (text: string) => Buffer.from(text, "utf16le").swap16()]) {
+    await writeFile(path, bytesOf("\ufeffGrüße"));
+    await call("edit_file", { path: "f", old_text: "Grüße", new_text: "Привет" });
+    expect(await readFile(path)).toEqual(bytesOf("\ufeffПривет"));
+  }
+});
+
+test("a file that is not Unicode is read with the assumed encoding, and never changed, also in an editor's turn", async () => {
+  const [host, bytes] = [await testHost(), Buffer.from("Die Regeln gelten für alle.", "latin1")];
+  await writeFile(join(host.folder, "f"), "Die Regeln gelten für alle.");
+  for (const options of [{}, { host }]) {
+    const { root, call } = await testTools({ mode: "edit", ...options });
+    await writeFile(join(root, "f"), bytes);
+    expect((await call("read_file", { path: "f" })).text).toMatch("host" in options ? /für alle.$/ : /für alle.*read as ISO-8859-1/s);
+    const rejected = { isError: true, text: expect.stringContaining("f is not UTF-8 or UTF-16") };
+    expect(await call("edit_file", { path: "f", old_text: "Die", new_text: "Alle" })).toMatchObject(rejected);
+    expect(await call("write_file", { path: "f", content: "a" })).toMatchObject(rejected);
+    expect(await readFile(join(root, "f"))).toEqual(bytes);
+  }
 });
 
 test("failures say what to do", async () => {

@@ -1,13 +1,12 @@
 import { z } from "zod";
 import type { ToolContent } from "../../../../generated/gateway/types.ts";
-import type { TextDocument } from "../../../files/documents/text-document.ts";
 import { IgnoredFolders } from "../../../files/workspace/ignored-folders.ts";
 import { listFolder } from "../../../files/workspace/workspace.ts";
 import type { HiddenValues } from "./hidden-values.ts";
 import { documentNotes, excerptOf, withNote } from "./result-text.ts";
 import { type EditResult, lineEndOf, textChange, withLineEnds } from "./text-edit.ts";
 import { describeTool, type NeededPermission, parseInput, type Tool, type ToolAction, ToolFailure, type ToolRun } from "./tool.ts";
-import type { WorkspaceFiles } from "./workspace-files.ts";
+import type { TextDocument, WorkspaceFiles } from "./workspace-files.ts";
 
 const MAX_ENTRIES = 1_000;
 const MAX_DEPTH = 10;

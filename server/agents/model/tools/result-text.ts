@@ -35,9 +35,8 @@ export function excerptOf(text: string, first: number, limit: number, units: num
 }
 
 /** Returns the note for the model about the ways in which a text may differ from its document. Empty if there are none. */
-export function documentNotes({ text, isCut, problems, encoding }: ExtractedText): string {
-  const guessed = encoding === undefined ? [] : [`The file is not UTF-8. It was read as ${encoding}.`];
-  return [...guessed, ...(isCut ? [`The text is cut after its first ${text.length} characters.`] : []), ...problems].join(" ");
+export function documentNotes({ text, isCut, problems }: ExtractedText): string {
+  return [...(isCut ? [`The text is cut after its first ${text.length} characters.`] : []), ...problems].join(" ");
 }
 
 /** Adds a note for the model below a text. */

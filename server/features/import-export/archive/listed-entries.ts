@@ -4,7 +4,7 @@ import { dirname, sep } from "node:path";
 import * as validators from "../../../../generated/gateway/archive-validators.js";
 import type { ArchiveEntry, ArchiveManifest } from "../../../../generated/gateway/types.ts";
 import { tryDecode } from "../../../../packages/text-files/decode-text.ts";
-import { composedName, isSystemFile } from "../../../core/util/archive-names.ts";
+import { ASSUMED_NAME, composedName, isSystemFile } from "../../../core/util/archive-names.ts";
 import { TransferError } from "../transfer-error.ts";
 import { ARCHIVE_VERSION, contentHashOf, MANIFEST } from "./archive-format.ts";
 import { checkedJson } from "./checked-json.ts";
@@ -48,7 +48,8 @@ export class ListedEntries {
       const name = missing.get(composedName(entry.name));
       if (name !== undefined && !packed.has(name)) packed.set(name, entry);
       else if (entry.name !== folder + MANIFEST && !isSystemFile(entry.name)) {
-        context.tally.error({ entry: entry.name }, entry.defect ?? "The manifest does not list the entry.");
+        const reason = `The manifest does not list the entry.${entry.isNameAssumed ? ` ${ASSUMED_NAME}` : ""}`;
+        context.tally.error({ entry: entry.name }, entry.defect ?? reason);
       }
     }
     this.#packed = packed;

@@ -2,14 +2,13 @@ import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { pipeline, Readable } from "node:stream";
 import { crc32, createInflateRaw, inflateRawSync } from "node:zlib";
 import { type Entry, fromRandomAccessReaderPromise, RandomAccessReader } from "yauzl";
-import { isSystemFile, isTopFile, nameDecoder, type StoredName, storedName } from "../../../core/util/archive-names.ts";
+import { type EntryName, entryName, isSystemFile } from "../../../core/util/archive-names.ts";
 import { PIECE_BYTES, readPieces } from "../../../core/util/file-pieces.ts";
 import { TransferError } from "../transfer-error.ts";
-import { type ArchiveLimits, MANIFEST, pathDefect } from "./archive-format.ts";
+import { type ArchiveLimits, pathDefect } from "./archive-format.ts";
 
 /** An entry of a ZIP archive, as the archive declares it. */
-export interface ZipEntry {
-  readonly name: string;
+export interface ZipEntry extends EntryName {
   readonly size: number;
   readonly packedSize: number;
   readonly offset: number;
@@ -19,11 +18,6 @@ export interface ZipEntry {
   readonly defect: string | null;
 }
 
-/** An entry whose name is neither decoded nor checked. */
-type StoredEntry = Omit<ZipEntry, "name"> & { readonly name: StoredName };
-
-/** Size of the start of the manifest from which the code page of names is inferred. */
-const MANIFEST_SAMPLE_BYTES = 32 * 1024 * 1024;
 /** Size up to which the compression ratio does not matter. */
 const SMALL_BYTES = 1024 * 1024;
 /** Size up to which an entry is inflated at once. */
@@ -56,8 +50,7 @@ export class ZipReader {
     const file = openSync(path, "r");
     try {
       const { size } = fstatSync(file);
-      const stored = await listEntries(file, size, limits).catch(unreadable);
-      const entries = await withNames(stored, () => new ZipReader(file, []).#manifestText(stored));
+      const entries = withCheckedNames(await listEntries(file, size, limits).catch(unreadable));
       const total = entries.reduce((sum, entry) => sum + (entry.defect === null ? entry.size : 0), 0);
       const { archiveBytes, archiveRatio } = limits;
       if (total > archiveBytes) throw new TransferError(`The archive has ${total} bytes unpacked. The maximum is ${archiveBytes}.`);
@@ -100,17 +93,6 @@ export class ZipReader {
     closeSync(this.#file);
   }
 
-  async #manifestText(stored: readonly StoredEntry[]): Promise<string> {
-    const manifest = stored.find(({ name }) => isTopFile(name, MANIFEST));
-    if (manifest === undefined || manifest.defect !== null) return "";
-    let text = "";
-    for await (const piece of this.read({ ...manifest, name: MANIFEST })) {
-      text += piece.toString();
-      if (text.length >= MANIFEST_SAMPLE_BYTES) break;
-    }
-    return text;
-  }
-
   #unpacked({ offset, size, packedSize, isDeflated }: ZipEntry): Iterable<Buffer> | AsyncIterable<Buffer> {
     const header = Buffer.alloc(LOCAL_HEADER_BYTES);
     if (Number.isSafeInteger(offset)) readSync(this.#file, header, 0, header.length, offset);
@@ -126,21 +108,22 @@ export class ZipReader {
   }
 }
 
-async function listEntries(file: number, fileSize: number, limits: ArchiveLimits): Promise<StoredEntry[]> {
+async function listEntries(file: number, fileSize: number, limits: ArchiveLimits): Promise<ZipEntry[]> {
   const options = { decodeStrings: false, autoClose: false, validateEntrySizes: false };
   const zip = await fromRandomAccessReaderPromise(new SynchronousReader(file), fileSize, options);
   if (zip.entryCount > limits.archiveEntries) {
     throw new TransferError(`The archive has ${zip.entryCount} entries. The maximum is ${limits.archiveEntries}.`);
   }
-  const entries: StoredEntry[] = [];
+  const entries: ZipEntry[] = [];
   let nameUnits = 0;
   for await (const entry of zip.eachEntry()) {
-    const name = storedName(entry);
+    const { name, isNameAssumed } = entryName(entry);
     nameUnits += name.length;
     if (nameUnits > NAME_UNITS * limits.archiveEntries) throw new TransferError("The names of the archive's entries are too long.");
     const { uncompressedSize: size, compressedSize: packedSize, relativeOffsetOfLocalHeader: offset, crc32: crc } = entry;
     entries.push({
       name,
+      isNameAssumed,
       size,
       packedSize,
       offset,
@@ -152,16 +135,14 @@ async function listEntries(file: number, fileSize: number, limits: ArchiveLimits
   return entries;
 }
 
-/** Decodes and checks the names of entries, and leaves out folders. */
-async function withNames(stored: readonly StoredEntry[], readManifest: () => Promise<string>): Promise<ZipEntry[]> {
-  const names = stored.map(({ name }) => name);
-  const decode = await nameDecoder(names, readManifest);
+/** Checks the names of entries, and leaves out folders. */
+function withCheckedNames(stored: readonly ZipEntry[]): ZipEntry[] {
   const entries = new Map<string, ZipEntry>();
   for (const entry of stored) {
-    const name = decode(entry.name);
+    const { name } = entry;
     if (name.endsWith("/") && pathDefect(name.slice(0, -1)) === null) continue;
     const defect = entries.has(name) ? "The archive has several entries with this name." : (pathDefect(name) ?? entry.defect);
-    entries.set(name, { ...entry, name, defect });
+    entries.set(name, { ...entry, defect });
   }
   return [...entries.values()];
 }

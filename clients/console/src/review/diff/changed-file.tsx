@@ -83,6 +83,10 @@ export const ChangedFileCard = memo(
               ? "Its content is unchanged."
               : "Only whitespace has changed."
             : "Empty";
+    const warnings = [
+      file.hook && "This file is a git hook or configures hooks. It can run on the machine of whoever checks it out.",
+      diff?.assumedEncoding && `Lines that are not UTF-8 are shown as ${diff.assumedEncoding}, which may be wrong.`,
+    ];
     const isFile = comparisonId === undefined && change !== "deleted" && (mode === "file" || mode === "executable");
     const imageType = binary && isFile ? imageTypeOf(path) : null;
     const menu = comparisonId === undefined && (
@@ -107,7 +111,7 @@ export const ChangedFileCard = memo(
         actions={menu}
         hunkAction={mayDiscard && !binary && change !== "created" && isFile ? hunkAction : undefined}
         notes={comparisonId === undefined ? [...findings, ...threadNotes(sessionId, path, mayChange)] : undefined}
-        warning={file.hook ? "This file is a git hook or configures hooks. It can run on the machine of whoever checks it out." : undefined}
+        warning={warnings.filter(Boolean).join(" ") || undefined}
       >
         {isHeldBack ? (
           <p class="soft padded long-diff">

@@ -62,7 +62,7 @@ public final class FilesService {
    * <li>The text of a PDF has its pages, comments and the values of form fields. There is no OCR.
    * <li>The text of a Word file has headings, list numbers, tables, links, text boxes, footnotes, comments, headers and footers. Tracked changes appear as <code>{++new++}</code> and <code>{--old--}</code>. Images, charts and the layout of equations are missing.
    * <li>The text of an Excel file has all sheets, with cell addresses, stored values, formulas, comments, and dates in ISO 8601. Charts, shapes and currency symbols are missing. A formula that was filled across cells may appear only in the first.
-   * <li>A text file may be in UTF-8, UTF-16, Windows-1250 to 1258 and 874, most of ISO 8859, KOI8, CP866, Shift JIS, EUC-JP, GBK, Big5 or EUC-KR. The gateway guesses a legacy encoding, and can be wrong.
+   * <li>A text file should be in UTF-8, or in UTF-16 with a byte order mark. The gateway guesses any other encoding, often wrongly for short texts and tables. The model and a notice in the turn name the encoding that was assumed.
    * </ul>
    * <p>{@code POST /api/v1/files}. Requires {@code file:write}.
    */
@@ -82,7 +82,7 @@ public final class FilesService {
    * <li>The text of a PDF has its pages, comments and the values of form fields. There is no OCR.
    * <li>The text of a Word file has headings, list numbers, tables, links, text boxes, footnotes, comments, headers and footers. Tracked changes appear as <code>{++new++}</code> and <code>{--old--}</code>. Images, charts and the layout of equations are missing.
    * <li>The text of an Excel file has all sheets, with cell addresses, stored values, formulas, comments, and dates in ISO 8601. Charts, shapes and currency symbols are missing. A formula that was filled across cells may appear only in the first.
-   * <li>A text file may be in UTF-8, UTF-16, Windows-1250 to 1258 and 874, most of ISO 8859, KOI8, CP866, Shift JIS, EUC-JP, GBK, Big5 or EUC-KR. The gateway guesses a legacy encoding, and can be wrong.
+   * <li>A text file should be in UTF-8, or in UTF-16 with a byte order mark. The gateway guesses any other encoding, often wrongly for short texts and tables. The model and a notice in the turn name the encoding that was assumed.
    * </ul>
    * <p>{@code POST /api/v1/files}. Requires {@code file:write}.
    */

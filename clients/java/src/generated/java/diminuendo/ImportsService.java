@@ -44,7 +44,8 @@ public final class ImportsService {
    * imports that have not ended.
    * <p>An archive that is truncated, has no usable manifest or exceeds a limit as a whole fails before anything is imported. The import
    * validates every event and git pack. It rejects entries that are symlinks, that the manifest does not list, or whose names are absolute,
-   * contain {@code ..} or have more than 100 parts. An archive may be packed again on macOS or Windows.
+   * contain {@code ..} or have more than 100 parts. An archive may be packed again on macOS or Windows. Names that are not Unicode are
+   * read as CP437; an entry whose name then differs from the manifest is reported and left out.
    * <p>The uploaded archive counts against the quota until it is removed, and members with {@code file:manage} can list and delete it. Gateways that
    * share a database run one import at a time, and retry it later if less than 256 MiB are free on the disk. What a cancelled or failed
    * import has added stays.
@@ -56,7 +57,7 @@ public final class ImportsService {
    * <li>Skills are enabled for the tenant only with {@code skill:manage}. Roles require a recent sign-in and every permission that they grant, so an API key cannot import them.
    * </ul>
    * <p>Neither ChatGPT nor Claude guarantees the format of its export. The JSON may be an array or have one conversation per line, in UTF-8 or
-   * UTF-16. Archives within the archive, as OpenAI's privacy portal sends them, are opened.
+   * UTF-16 with a byte order mark. Archives within the archive, as OpenAI's privacy portal sends them, are opened.
    * <ul>
    * <li>A session has the branch of the conversation that the product showed last, with citations, reasoning and tool calls, but without hidden messages. Its {@code metadata.importedFrom} names the product and the original ID.
    * <li>Canvas documents, artifacts and the files of Claude's file tools keep their versions. Changes that a person typed into a document, or that a command made, are missing. A later edit that depends on them stays only in its tool call.

@@ -7151,8 +7151,8 @@ class SyncFilesOperations:
         changes appear as `{++new++}` and `{--old--}`. Images, charts and the layout of equations are missing.
         - The text of an Excel file has all sheets, with cell addresses, stored values, formulas, comments, and dates in ISO 8601. Charts,
         shapes and currency symbols are missing. A formula that was filled across cells may appear only in the first.
-        - A text file may be in UTF-8, UTF-16, Windows-1250 to 1258 and 874, most of ISO 8859, KOI8, CP866, Shift JIS, EUC-JP, GBK, Big5 or
-        EUC-KR. The gateway guesses a legacy encoding, and can be wrong.
+        - A text file should be in UTF-8, or in UTF-16 with a byte order mark. The gateway guesses any other encoding, often wrongly for short
+        texts and tables. The model and a notice in the turn name the encoding that was assumed.
 
         `POST /api/v1/files`. Requires `file:write`.
 
@@ -15963,7 +15963,8 @@ class SyncImportsOperations:
 
         An archive that is truncated, has no usable manifest or exceeds a limit as a whole fails before anything is imported. The import
         validates every event and git pack. It rejects entries that are symlinks, that the manifest does not list, or whose names are absolute,
-        contain `..` or have more than 100 parts. An archive may be packed again on macOS or Windows.
+        contain `..` or have more than 100 parts. An archive may be packed again on macOS or Windows. Names that are not Unicode are
+        read as CP437; an entry whose name then differs from the manifest is reported and left out.
 
         The uploaded archive counts against the quota until it is removed, and members with `file:manage` can list and delete it. Gateways that
         share a database run one import at a time, and retry it later if less than 256 MiB are free on the disk. What a cancelled or failed
@@ -15980,7 +15981,7 @@ class SyncImportsOperations:
         an API key cannot import them.
 
         Neither ChatGPT nor Claude guarantees the format of its export. The JSON may be an array or have one conversation per line, in UTF-8 or
-        UTF-16. Archives within the archive, as OpenAI's privacy portal sends them, are opened.
+        UTF-16 with a byte order mark. Archives within the archive, as OpenAI's privacy portal sends them, are opened.
 
         - A session has the branch of the conversation that the product showed last, with citations, reasoning and tool calls, but without
         hidden messages. Its `metadata.importedFrom` names the product and the original ID.

@@ -6325,7 +6325,7 @@ class FileContents(TypedDict):
 
 
 class FileDiff(TypedDict):
-    """The difference of one file. Lines that are not UTF-8 are read as Latin-1."""
+    """The difference of one file."""
 
     hunks: list[DiffHunk]
     """Empty if the file is binary or too large."""
@@ -6337,6 +6337,8 @@ class FileDiff(TypedDict):
     """Earlier text. Absent if the file did not exist, is binary or is too large."""
     newContent: NotRequired[str]
     """New text. Absent if the file was deleted, is binary or is too large."""
+    assumedEncoding: NotRequired[Literal["ISO-8859-1"]]
+    """Encoding in which lines that are not UTF-8 were read. It keeps all bytes distinct, but may show wrong characters. Absent for UTF-8."""
 
 
 class FileEntry(TypedDict):
@@ -11297,7 +11299,7 @@ class Skill(TypedDict):
     """A skill: a folder with instructions for agents, in the open Agent Skills format.
 
     Its `SKILL.md` requires `name` and `description`. The gateway only keeps `license`, `metadata` and `allowed-tools`, so the last one
-    permits nothing. Symlinks are rejected. Names in an archive may have backslashes, and are read as UTF-8, or else in a Windows code page.
+    permits nothing. Symlinks are rejected. Names in an archive may have backslashes, and are read as UTF-8, or else as CP437 with a warning.
     If the gateway shortens a text, the complete text precedes the instructions, but agents choose the skill by the shortened description.
 
     The gateway places skills in `.claude/skills` for Claude Code, `.agents/skills` for Codex and Copilot CLI, `.opencode/skills` for

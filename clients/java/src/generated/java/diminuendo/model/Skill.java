@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * A skill: a folder with instructions for agents, in the open Agent Skills format.
  * <p>Its {@code SKILL.md} requires {@code name} and {@code description}. The gateway only keeps {@code license}, {@code metadata} and {@code allowed-tools}, so the last one
- * permits nothing. Symlinks are rejected. Names in an archive may have backslashes, and are read as UTF-8, or else in a Windows code page.
+ * permits nothing. Symlinks are rejected. Names in an archive may have backslashes, and are read as UTF-8, or else as CP437 with a warning.
  * If the gateway shortens a text, the complete text precedes the instructions, but agents choose the skill by the shortened description.
  * <p>The gateway places skills in {@code .claude/skills} for Claude Code, {@code .agents/skills} for Codex and Copilot CLI, {@code .opencode/skills} for
  * OpenCode, {@code .gemini/skills} for Gemini CLI and {@code .qwen/skills} for Qwen Code. For other agents, see {@code skillsFolder}. It does not replace a
