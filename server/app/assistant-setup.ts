@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { ASSISTANT, assistant, type OfferedAssistant, readOfferedAssistant, recordOfferedAssistant } from "../agents/default-assistant.ts";
 import { type AssistantModel, chooseAssistant } from "../core/config/assistant.ts";
-import { AgentStore } from "../features/agents/agent-store.ts";
+import { AgentStore } from "../features/tenant-agents/agent-store.ts";
 import { hasAgentType } from "../sessions/session-store.ts";
 import type { Core } from "./core.ts";
 

@@ -7,13 +7,14 @@ import type { GatewayConnections } from "../cluster/cluster-drain.ts";
 import { jobsModule } from "../core/modules/jobs-module.ts";
 import type { ModuleContext, NamedModule } from "../core/modules/module.ts";
 import { agUiModule } from "../features/ag-ui/ag-ui-module.ts";
-import { agentsModule } from "../features/agents/agents-module.ts";
+import { agentProgramsModule } from "../features/agent-programs/agent-programs-module.ts";
 import { auditModule } from "../features/audit/audit-module.ts";
 import { ConfigurationRecorder } from "../features/audit/configuration-recorder.ts";
 import { automationsModule } from "../features/automations/automations-module.ts";
 import { dailyCosts } from "../features/automations/limits/daily-costs.ts";
 import { githubResultsModule } from "../features/automations/posts/github-results-module.ts";
 import { credentialsModule } from "../features/credentials/credentials-module.ts";
+import { diskUsageModule } from "../features/disk-usage/disk-usage-module.ts";
 import { diskMonitorModule } from "../features/gateways/disk-monitor-module.ts";
 import { gatewaysModule } from "../features/gateways/gateways-module.ts";
 import { transfersModule } from "../features/import-export/transfers-module.ts";
@@ -27,9 +28,8 @@ import { roomsModule } from "../features/rooms/rooms-module.ts";
 import { searchModule } from "../features/search/search-module.ts";
 import { settingsModule } from "../features/settings/settings-module.ts";
 import { readForAgent } from "../features/settings/values/agent-values.ts";
-import { setupModule } from "../features/setup/setup-module.ts";
 import { skillsModule } from "../features/skills/skills-module.ts";
-import { storageModule } from "../features/storage/storage-module.ts";
+import { tenantAgentsModule } from "../features/tenant-agents/tenant-agents-module.ts";
 import { tenantsModule } from "../features/tenants/tenants-module.ts";
 import { turnCallsModule } from "../features/turn-calls/turn-calls-module.ts";
 import { webhooksModule } from "../features/webhooks/webhooks-module.ts";
@@ -92,7 +92,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     quotaOf: (tenantId) => settings.quotaOf(tenantId),
     permitsProject: (tenantId, folder) => repositories.folders.permits(tenantId, folder),
     standingApprovals: () => repositories.permissionRules,
-    agentsOf: (tenantId) => agents.tenantAgents.read(tenantId),
+    agentsOf: (tenantId) => tenantAgents.tenantAgents.read(tenantId),
     async onTenantOpened(tenantId) {
       await sessions.attemptAccess.settle(tenantId);
       await sessions.settleFormerMembers(tenantId);
@@ -152,16 +152,16 @@ export async function createModules(core: Core, port: number, connections: () =>
   });
   const skills = skillsModule(contextOf("skills"), { parts, settings });
   parts.launchSettings.add(credentials.provide);
-  const agents = agentsModule(contextOf("agents"), { parts, credentials, billing });
-  const setup = setupModule(contextOf("setup"), { parts, credentials });
+  const tenantAgents = tenantAgentsModule(contextOf("tenantAgents"), { parts, credentials, billing });
+  const agentPrograms = agentProgramsModule(contextOf("agentPrograms"), { parts, credentials });
   const sessions = sessionsModule(contextOf("sessions"), {
     parts,
     people,
     settings,
     repositories,
     credentials,
-    agents,
-    setup,
+    tenantAgents,
+    agentPrograms,
     developerTenant,
   });
   const audit = auditModule(contextOf("audit"), { sessions, settings });
@@ -193,7 +193,7 @@ export async function createModules(core: Core, port: number, connections: () =>
   const modules = {
     people,
     sessions,
-    agents,
+    tenantAgents,
     credentials,
     integrations,
     githubRepositories: github,
@@ -220,8 +220,8 @@ export async function createModules(core: Core, port: number, connections: () =>
       readVisit: async (...visit) => (await import("../features/import-export/terminal-turns.ts")).readVisit(...visit),
     }),
     search: searchModule(contextOf("search"), { parts, files, settings, sharedIndexes: shared?.searchIndexes ?? null }),
-    setup,
-    storage: storageModule(contextOf("storage"), { sessions, diskMonitor }),
+    agentPrograms,
+    diskUsage: diskUsageModule(contextOf("diskUsage"), { sessions, diskMonitor }),
     turnCalls,
     webhooks: webhooksModule(contextOf("webhooks")),
     pairing,

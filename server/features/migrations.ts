@@ -5,7 +5,7 @@ import { CACHE_WRITE_COLUMN } from "../billing/cache-writes-migration.ts";
 import { UNCHARGED_TURN_TABLES } from "../billing/uncharged-turns-migration.ts";
 import { JOB_TABLES } from "../core/jobs/jobs-migration.ts";
 import { LOOKUP_TABLES } from "../core/storage/schema/lookups-migration.ts";
-import { AGENT_TABLES } from "./agents/agents-migration.ts";
+import { AGENT_TABLES } from "./tenant-agents/agents-migration.ts";
 import { AUTOMATION_TABLES } from "./automations/automations-migration.ts";
 import { GITHUB_POST_COLUMN } from "./automations/posts/github-posts-migration.ts";
 import { UNATTENDED_WORK_TABLES } from "./automations/unattended-work-migration.ts";

@@ -98,8 +98,8 @@ interface Needs {
     readonly mcp: OAuthSecrets;
     readonly signIns: SignInKeeper & { list(owner: null): Promise<{ readonly agentType: string; readonly folder: string }[]> };
   };
-  readonly agents: { readonly tenantAgents: AgentWriter };
-  readonly setup: Pick<SignInRunOptions, "programs">;
+  readonly tenantAgents: { readonly tenantAgents: AgentWriter };
+  readonly agentPrograms: Pick<SignInRunOptions, "programs">;
 }
 
 /** Serves sessions with their turns, history and files, and the list of agents. */
@@ -135,7 +135,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
   launchSettings.add(async ({ session }) => ({ placeholderFile: layout.keyPlaceholder(session.id) }));
   launchSettings.add(new OwnMachine({ homes, catalogue, developerTenant, env: process.env, logger }).provide);
   launchSettings.add(homes.provideProject);
-  launchSettings.add(needs.setup.programs.provide);
+  launchSettings.add(needs.agentPrograms.programs.provide);
   launchSettings.add(async ({ session }) => ({ instructions: session.instructions ?? "" }));
   launchSettings.addLast(async ({ session, tenantCatalogue = catalogue }, earlier) => {
     const entry = tenantCatalogue.entries.get(session.agentType);
@@ -221,7 +221,15 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
     repositories,
   });
   const sharing = { storage, directory, records: parts.records, sessions, members: people.members };
-  const forSignIns = { catalogue, sandboxPolicy: parts.sandboxPolicy, homes, programs: needs.setup.programs, checks, layout, logger };
+  const forSignIns = {
+    catalogue,
+    sandboxPolicy: parts.sandboxPolicy,
+    homes,
+    programs: needs.agentPrograms.programs,
+    checks,
+    layout,
+    logger,
+  };
   const signIns = new AgentSignIns({ catalogue, run: (signIn) => runSignIn(forSignIns, signIn), keeper: signInKeeper, gateways, now });
   const hasProgram = askWorker(gateways, "agents.has-program", (command: string) => isProgram(command, process.env["PATH"] ?? ""));
   const prefersSignIn = askWorker(gateways, "agents.prefers-sign-in", async (agentType: string) => {
@@ -280,7 +288,7 @@ export function sessionsModule({ storage, platform, gateways, config, logger, no
       personalSignIns: new AgentSignInsOperations(signIns, { isPersonal: true }),
       agents: new AgentsOperations({
         catalogues,
-        writer: needs.agents.tenantAgents,
+        writer: needs.tenantAgents.tenantAgents,
         offered,
         sandboxPolicy: parts.sandboxPolicy,
         sandboxes: clusterStates(gateways, parts.sandboxPolicy),

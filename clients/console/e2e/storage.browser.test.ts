@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { fillWorkspace } from "../../../server/features/storage/testing/filled-workspace.ts";
+import { fillWorkspace } from "../../../server/features/disk-usage/testing/filled-workspace.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { CommandProcess } from "../../cli/testing/command-process.ts";
 import { useBrowser } from "../../testing/browser.ts";

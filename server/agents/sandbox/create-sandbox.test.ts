@@ -18,9 +18,9 @@ test("only createSandbox decides that programs run without a sandbox", () => {
     "server/agents/sandbox/network/packet-rules.ts",
     "server/agents/sandbox/runner/spawner.ts",
     // Installs the programs of agents in the gateway's own folder, without their install scripts.
-    "server/features/setup/npm.ts",
+    "server/features/agent-programs/npm.ts",
     // Reads the version of a program on the gateway's own PATH.
-    "server/features/setup/vendor-program.ts",
+    "server/features/agent-programs/vendor-program.ts",
     // Copies and searches folders with the system's tools.
     "server/repositories/setup/tree-programs.ts",
     "server/sessions/git/git-sandboxes.ts",

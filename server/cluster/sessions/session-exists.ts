@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { onEachDisk } from "../../features/storage/each-disk.ts";
+import { onEachDisk } from "../../features/disk-usage/each-disk.ts";
 import { isScratchSession } from "../../sessions/agent/scratch-sessions.ts";
 import type { Cluster } from "../cluster.ts";
 

@@ -6,7 +6,7 @@ import { Metrics } from "../../core/observability/metrics.ts";
 import { fakeDiskSpace } from "../../test/fixtures/disk-space.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
-import { fillWorkspace } from "../storage/testing/filled-workspace.ts";
+import { fillWorkspace } from "../disk-usage/testing/filled-workspace.ts";
 import { diskWarning } from "./disk-warning.ts";
 import { monitoredMetrics } from "./testing/monitored-metrics.ts";
 

@@ -14,7 +14,7 @@ import { projectFolder } from "../../files/workspace/project-folder.ts";
 import { readServerNames } from "../../sessions/mcp/mcp-server-store.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import { completeSessions, hiddenSessionIds, readSessions } from "../../sessions/session-store.ts";
-import { AgentStore } from "../agents/agent-store.ts";
+import { AgentStore } from "../tenant-agents/agent-store.ts";
 import type { ArchiveExport } from "./archive/archive-export.ts";
 import { sessionEntries } from "./archive/archive-format.ts";
 import { needsHelper, type ThreadCall, withArchiveThread } from "./archive/archive-thread.ts";

@@ -9,8 +9,8 @@ import { type Config, ConfigError } from "../../../core/config/environment.ts";
 import type { Env } from "../../../core/config/variables.ts";
 import type { Finding } from "../../../core/observability/finding.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
-import { findNpm } from "../../../features/setup/npm.ts";
-import { ProgramFolder } from "../../../features/setup/program-folder.ts";
+import { findNpm } from "../../../features/agent-programs/npm.ts";
+import { ProgramFolder } from "../../../features/agent-programs/program-folder.ts";
 import { configuredAgents, configuredAssistant } from "../../configured-files.ts";
 
 /** Checks the assistant, the file of agents, and whether their programs exist. */

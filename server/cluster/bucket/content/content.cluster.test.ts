@@ -13,9 +13,9 @@ import type { FreedStorage, StorageUsage } from "../../../../generated/gateway/t
 import { type BucketConfig, readObjects } from "../../../core/config/objects.ts";
 import { testLog } from "../../../core/observability/testing/test-log.ts";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
+import { DATA_BYTES, fillWorkspace } from "../../../features/disk-usage/testing/filled-workspace.ts";
 import { entriesOf } from "../../../features/import-export/testing/archives.ts";
 import { TransferClient } from "../../../features/import-export/testing/transfer-client.ts";
-import { DATA_BYTES, fillWorkspace } from "../../../features/storage/testing/filled-workspace.ts";
 import { ADA, apiOf, filesWith, formWith, GIL, OPERATOR, whenPurged } from "../../../features/tenants/testing/test-tenants.ts";
 import { Objects } from "../../../files/uploads/objects/objects.ts";
 import { S3Store } from "../../../files/uploads/objects/s3-store.ts";

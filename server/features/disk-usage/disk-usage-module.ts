@@ -3,9 +3,9 @@ import type { DiskSpace } from "../../../generated/gateway/types.ts";
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import { CacheLimit } from "./cache-limit.ts";
+import { StorageOperations } from "./disk-usage-operations.ts";
 import { SizeThreads } from "./size-threads.ts";
 import { StorageMeter } from "./storage-meter.ts";
-import { StorageOperations } from "./storage-operations.ts";
 
 interface Needs {
   readonly sessions: Sessions;
@@ -13,7 +13,7 @@ interface Needs {
 }
 
 /** Shows what takes disk space, frees it on request, and limits the package caches. */
-export function storageModule({ storage, gate, gateways, logger, now }: ModuleContext, { sessions, diskMonitor }: Needs) {
+export function diskUsageModule({ storage, gate, gateways, logger, now }: ModuleContext, { sessions, diskMonitor }: Needs) {
   const { directory, records, reducer, owners } = sessions;
   const { workspaces } = sessions.git.sandboxes;
   const closing = new AbortController();

@@ -11,7 +11,7 @@ interface Needs {
 }
 
 /** Installs agent programs, and serves the choices for a new agent: these programs, and the models of providers. */
-export function setupModule(context: ModuleContext, { parts, credentials }: Needs) {
+export function agentProgramsModule(context: ModuleContext, { parts, credentials }: Needs) {
   const { config, storage } = context;
   const programs = new ManagedPrograms({
     ...context,

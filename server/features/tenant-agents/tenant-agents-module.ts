@@ -14,7 +14,7 @@ interface Needs {
 }
 
 /** Stores the agents that tenants add to the catalogue. */
-export function agentsModule({ storage, config, modules, now }: ModuleContext, { parts, credentials, billing }: Needs) {
+export function tenantAgentsModule({ storage, config, modules, now }: ModuleContext, { parts, credentials, billing }: Needs) {
   const { catalogues, sandboxPolicy, mcpStore, outdateAgents } = parts;
   const tenantAgents = new TenantAgents({
     store: new AgentStore(storage),
