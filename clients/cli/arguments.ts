@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import { withNearestOption } from "../../packages/text-files/nearest-option.ts";
+import { withNearestOption } from "../../packages/strings/nearest-option.ts";
 import { UsageError } from "./errors.ts";
 
 /** An option of a command, with its help. */

@@ -1,5 +1,5 @@
 import { DiminuendoClient, type Identity, type JoinedSession } from "#sdk";
-import { wrapLines } from "../../packages/text-files/wrap-text.ts";
+import { wrapLines } from "../../packages/strings/wrap-text.ts";
 import { sessionChoice } from "../shared/sandbox-notes.ts";
 import { checkUrl } from "./arguments.ts";
 import { Conversation } from "./chat/conversation.ts";

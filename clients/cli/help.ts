@@ -1,5 +1,5 @@
-import { nearestName } from "../../packages/text-files/nearest-name.ts";
-import { wrap } from "../../packages/text-files/wrap-text.ts";
+import { nearestName } from "../../packages/strings/nearest-name.ts";
+import { wrap } from "../../packages/strings/wrap-text.ts";
 import type { Command } from "./command.ts";
 import { COMMANDS } from "./commands.ts";
 import { EXIT_MEANINGS } from "./exit-codes.ts";

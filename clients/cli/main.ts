@@ -1,4 +1,4 @@
-import { UNSTORED_WARNING } from "../../packages/text-files/unstored-warnings.ts";
+import { UNSTORED_WARNING } from "../../packages/conversation/unstored-warnings.ts";
 import { checkUrl, gatewayOf } from "./arguments.ts";
 import { type Command, groupsOf } from "./command.ts";
 import { type CommandLine, readCommandLine } from "./command-line.ts";

@@ -2,8 +2,8 @@ import { once } from "node:events";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
-import { columns } from "../../packages/text-files/columns.ts";
-import { wrapMessage } from "../../packages/text-files/wrap-text.ts";
+import { columns } from "../../packages/strings/columns.ts";
+import { wrapMessage } from "../../packages/strings/wrap-text.ts";
 import { EXIT, type ExitCode } from "./exit-codes.ts";
 import { coloured, harmless, marked, plain, type Style } from "./style.ts";
 

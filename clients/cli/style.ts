@@ -1,5 +1,5 @@
 import { stripVTControlCharacters, styleText } from "node:util";
-import { markUnseen } from "../../packages/text-files/unseen-characters.ts";
+import { markUnseen } from "../../packages/strings/unseen-characters.ts";
 
 /** A text style. */
 export type TextStyle = "bold" | "italic" | "dim" | "red" | "green" | "yellow" | "cyan";

@@ -1,5 +1,5 @@
 import type { DiffBlock, PermissionRequested, ToolContent } from "#sdk";
-import { shellWord } from "../../packages/text-files/shell-words.ts";
+import { shellWord } from "../../packages/strings/shell-words.ts";
 import { relativeTitle, type Workspace } from "./workspace-paths.ts";
 
 /** Names of the fields in which tools take the text of a change. Other short values may occur in a file by chance. */

@@ -1,6 +1,6 @@
 import type { QuestionAnswered, QuestionRequested } from "#sdk";
 import type { TurnView } from "#sdk/view";
-import { asSchema, schemaChoices } from "../../packages/text-files/schema-choices.ts";
+import { asSchema, schemaChoices } from "../../packages/conversation/schema-choices.ts";
 import { localMinute } from "./local-time.ts";
 
 /** Returns the message of a turn's error without the exceeded limit at its start, if the turn already shows that as a note. Pure. */

@@ -1,5 +1,5 @@
 import type { GatewayStatus, Takeover } from "#sdk";
-import { unstoredText } from "../../packages/text-files/unstored-warnings.ts";
+import { unstoredText } from "../../packages/conversation/unstored-warnings.ts";
 
 type Holder = Pick<GatewayStatus, "unstoredSessions">;
 

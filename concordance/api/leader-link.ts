@@ -1,7 +1,7 @@
 import { LIMITS } from "../../generated/concordance/limits.ts";
 import { SOCKETS } from "../../generated/concordance/sockets.ts";
 import type { StreamError } from "../../generated/concordance/types.ts";
-import { parseExact } from "../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../packages/json/exact-json.ts";
 import { ConcordanceError, outcomeUnknown } from "../errors.ts";
 import { PendingRequests } from "../node/pending-requests.ts";
 import type { CorkedSocket } from "../wire/corked-socket.ts";

@@ -3,7 +3,7 @@ import { parse } from "node:querystring";
 import { LIMITS } from "../../generated/concordance/limits.ts";
 import type { RouteRow } from "../../generated/concordance/routes.ts";
 import type { Validator } from "../../generated/runtime/validation.ts";
-import { validateExact } from "../../packages/text-files/exact-json.ts";
+import { validateExact } from "../../packages/json/exact-json.ts";
 import { ConcordanceError } from "../errors.ts";
 import { parseJson } from "../wire/json.ts";
 import { invalidRequest, validationError } from "./validation-errors.ts";

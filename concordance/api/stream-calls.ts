@@ -4,7 +4,7 @@ import { SCALARS } from "../../generated/concordance/scalars.ts";
 import { serializeStreamError } from "../../generated/concordance/serializers.ts";
 import { type CallId, errorFrame, resultFrame } from "../../generated/runtime/rpc.ts";
 import { codePoints } from "../../generated/runtime/validation.ts";
-import { validateExact } from "../../packages/text-files/exact-json.ts";
+import { validateExact } from "../../packages/json/exact-json.ts";
 import { ConcordanceError } from "../errors.ts";
 import type { Logger } from "../observability/logger.ts";
 import type { Subscriber } from "../watch/subscription.ts";

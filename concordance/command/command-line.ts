@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import { withNearestOption } from "../../packages/text-files/nearest-option.ts";
+import { withNearestOption } from "../../packages/strings/nearest-option.ts";
 
 /** An option of a command. One without a value is a switch. */
 export interface Option {

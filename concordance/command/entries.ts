@@ -1,6 +1,6 @@
 import { buffer } from "node:stream/consumers";
 import type { Consistency, Entry, SetOptions } from "#concordance-client";
-import { parseExact } from "../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../packages/json/exact-json.ts";
 import type { Run, Terminal } from "./command.ts";
 import { EXIT } from "./command.ts";
 import { type CommandLine, UsageError } from "./command-line.ts";

@@ -1,4 +1,4 @@
-import { nearestName } from "../../packages/text-files/nearest-name.ts";
+import { nearestName } from "../../packages/strings/nearest-name.ts";
 import { EXIT, Terminal } from "./command.ts";
 import { CommandLine, UsageError } from "./command-line.ts";
 import { COMMANDS } from "./commands.ts";

@@ -1,6 +1,6 @@
 import { ConcordanceClient } from "#concordance-client";
+import { parseExact } from "../../packages/json/exact-json.ts";
 import { followCertificates, pemProblem } from "../../packages/network/pem.ts";
-import { parseExact } from "../../packages/text-files/exact-json.ts";
 import { type CommandLine, UsageError } from "./command-line.ts";
 
 /** Timeout of a command, in ms. Longer than an election and longer than the timeout of a proposal. */

@@ -1,5 +1,5 @@
 import pino from "pino";
-import { fileOutput } from "../../packages/text-files/log-output.ts";
+import { fileOutput } from "../../packages/streams/log-output.ts";
 
 /** Structured log in JSON lines. Never log keys. */
 export type Logger = pino.Logger;

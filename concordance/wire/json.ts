@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import { LIMITS } from "../../generated/concordance/limits.ts";
-import { parseExact } from "../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../packages/json/exact-json.ts";
 import { ConcordanceError } from "../errors.ts";
 
 const QUOTE = 0x22;

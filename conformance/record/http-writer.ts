@@ -1,5 +1,5 @@
 import type { OperationModel } from "@diminuendo/typespec-protocol/model";
-import { percentDecoded } from "../../packages/text-files/percent-decoding.ts";
+import { percentDecoded } from "../../packages/strings/percent-decoding.ts";
 import type { Json, JsonObject } from "../trace/format.ts";
 import type { HttpResponse } from "../wire/peer.ts";
 import type { ClientValues } from "./client-values.ts";

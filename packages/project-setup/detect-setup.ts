@@ -1,4 +1,4 @@
-import { shellWord } from "../text-files/shell-words.ts";
+import { shellWord } from "../strings/shell-words.ts";
 import { CI_PATH, ciCommands, stepsByFolder } from "./ci-commands.ts";
 import { type Commands, ECOSYSTEMS, MANIFESTS, MARKERS, makeCommands, type ProjectFolder, type Tools } from "./ecosystems.ts";
 

@@ -1,4 +1,4 @@
-import { shellWord } from "../text-files/shell-words.ts";
+import { shellWord } from "../strings/shell-words.ts";
 
 /** A folder of a repository. */
 export interface ProjectFolder {

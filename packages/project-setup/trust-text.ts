@@ -1,4 +1,4 @@
-import { codePointLabel, markUnseen } from "../text-files/unseen-characters.ts";
+import { codePointLabel, markUnseen } from "../strings/unseen-characters.ts";
 
 /** The fields of a `TrustRequest` that people read. */
 interface ShownRequest {

@@ -41,7 +41,7 @@ export function emitConcordanceClient(document: ProtocolDocument): Map<string, s
       "close-codes.ts": under(emitCloseCodes(protocol)),
       "error-codes.ts": emitRpcErrorCodes(protocol),
       "limits.ts": under(emitLimits({ ...protocol, limits: selectLimits(protocol, CLIENT_LIMITS) })),
-      "large-integers.ts": copiedFile("packages/text-files/large-integers.ts"),
+      "large-integers.ts": copiedFile("packages/json/large-integers.ts"),
       "resume-cursor.ts": copiedFile("scripts/generate/client-runtime/resume-cursor.ts"),
       "versions.ts": under(emitVersions(protocol)),
     }).map(([name, content]) => [`${FOLDER}/${name}`, content]),

@@ -35,7 +35,7 @@ import { withTaskOrder } from "./tasks.ts";
 const SHARED_WITH_ROOMS = [
   "scripts/generate/client-runtime/event-json.ts",
   "scripts/generate/client-runtime/drop-gate.ts",
-  "packages/text-files/large-integers.ts",
+  "packages/json/large-integers.ts",
   "clients/typescript/src/shared/time-limit.ts",
   "clients/typescript/src/shared/token.ts",
 ];

@@ -45,7 +45,7 @@ export function emitSdk(document: ProtocolDocument): Map<string, string> {
       "event-json.ts": copiedFile("scripts/generate/client-runtime/event-json.ts"),
       "drop-gate.ts": copiedFile("scripts/generate/client-runtime/drop-gate.ts"),
       "paragraph-break.ts": copiedFile(PARAGRAPH_BREAK),
-      "large-integers.ts": copiedFile("packages/text-files/large-integers.ts"),
+      "large-integers.ts": copiedFile("packages/json/large-integers.ts"),
       "resume-cursor.ts": copiedFile("scripts/generate/client-runtime/resume-cursor.ts"),
       "sockets.ts": underBanner("spec/acp/acp.tsp", emitSockets(protocol)),
       "versions.ts": underBanner("spec/main.tsp", emitVersions(protocol)),

@@ -14,12 +14,16 @@ const PRODUCTS = ["server", "concordance", "clients", "conformance"];
 const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   async: [],
   bundle: [],
+  conversation: [],
   "docs-page": [],
   "event-log": [],
+  json: [],
   metrics: [],
   network: ["async"],
-  "project-setup": ["text-files"],
+  "project-setup": ["strings", "text-files"],
   rooms: ["async", "event-log"],
+  streams: [],
+  strings: [],
   "text-files": [],
 };
 

@@ -1,6 +1,6 @@
 import { AgentsFile } from "../../generated/gateway/file-shapes.ts";
 import { unknownFields } from "../../generated/runtime/shape.ts";
-import { unknownNameProblem } from "../../packages/text-files/unknown-name.ts";
+import { unknownNameProblem } from "../../packages/strings/unknown-name.ts";
 
 /** A field that the spec does not define. */
 export interface UnknownField {

@@ -5,7 +5,6 @@ import { CACHE_WRITE_COLUMN } from "../billing/cache-writes-migration.ts";
 import { UNCHARGED_TURN_TABLES } from "../billing/uncharged-turns-migration.ts";
 import { JOB_TABLES } from "../core/jobs/jobs-migration.ts";
 import { LOOKUP_TABLES } from "../core/storage/schema/lookups-migration.ts";
-import { AGENT_TABLES } from "./tenant-agents/agents-migration.ts";
 import { AUTOMATION_TABLES } from "./automations/automations-migration.ts";
 import { GITHUB_POST_COLUMN } from "./automations/posts/github-posts-migration.ts";
 import { UNATTENDED_WORK_TABLES } from "./automations/unattended-work-migration.ts";
@@ -14,6 +13,7 @@ import { TRANSFER_TABLES } from "./import-export/transfers-migration.ts";
 import { NOTIFICATION_TABLES } from "./notifications/notifications-migration.ts";
 import { ROOM_AGENT_TABLES } from "./rooms/agents/room-agents-migration.ts";
 import { VISITOR_USE_COLUMN } from "./rooms/agents/room-agents-migration.ts";
+import { AGENT_TABLES } from "./tenant-agents/agents-migration.ts";
 import { TENANT_TABLES } from "./tenants/tenants-migration.ts";
 import { WEBHOOK_TABLES } from "./webhooks/webhooks-migration.ts";
 import { QUOTA_TABLES } from "../files/uploads/quota-migration.ts";
@@ -51,7 +51,6 @@ export const DECLARED_MIGRATIONS: readonly Migration[] = [
   UNCHARGED_TURN_TABLES,
   JOB_TABLES,
   LOOKUP_TABLES,
-  AGENT_TABLES,
   AUTOMATION_TABLES,
   GITHUB_POST_COLUMN,
   UNATTENDED_WORK_TABLES,
@@ -60,6 +59,7 @@ export const DECLARED_MIGRATIONS: readonly Migration[] = [
   NOTIFICATION_TABLES,
   ROOM_AGENT_TABLES,
   VISITOR_USE_COLUMN,
+  AGENT_TABLES,
   TENANT_TABLES,
   WEBHOOK_TABLES,
   QUOTA_TABLES,

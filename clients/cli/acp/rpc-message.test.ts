@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import { answerText, callText, cancelledId, readMessage } from "./rpc-message.ts";
 
 test.each([

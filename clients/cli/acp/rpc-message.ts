@@ -1,4 +1,4 @@
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 
 /** The id of a call as JSON text, so that large numbers keep all their digits. */
 export type IdText = string;

@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { LineSplitter } from "../../../packages/streams/line-splitter.ts";
 import { readTextSync } from "../../../packages/text-files/decode-text.ts";
-import { LineSplitter } from "../../../packages/text-files/line-splitter.ts";
 import { Bridge, type BridgePorts } from "./bridge.ts";
 import { folderIdOf } from "./folder-id.ts";
 import { GatewayLink } from "./gateway-link.ts";

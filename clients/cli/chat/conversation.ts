@@ -11,7 +11,7 @@ import {
   type Steered,
 } from "#sdk";
 import { advance, EMPTY_VIEW, failureOf, untakenGuidanceOf } from "#sdk/view";
-import { wrapLines } from "../../../packages/text-files/wrap-text.ts";
+import { wrapLines } from "../../../packages/strings/wrap-text.ts";
 import { pauseText } from "../../shared/pause-text.ts";
 import { backgroundText } from "../../shared/turn-text.ts";
 import { isYes } from "../confirmation.ts";

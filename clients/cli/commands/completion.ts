@@ -1,4 +1,4 @@
-import { shellQuoted } from "../../../packages/text-files/shell-words.ts";
+import { shellQuoted } from "../../../packages/strings/shell-words.ts";
 import { HELP_OPTION } from "../arguments.ts";
 import { type Command, groupsOf, plainCommand } from "../command.ts";
 

@@ -1,6 +1,6 @@
 import type { ConfigClient, ConfigItem, ConfigSubscription, RestClient } from "#sdk";
-import { columns } from "../../../packages/text-files/columns.ts";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
+import { columns } from "../../../packages/strings/columns.ts";
 import type { Options } from "../arguments.ts";
 import { command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";

@@ -1,5 +1,5 @@
 import type { NotificationChannel, NotificationSettings } from "#sdk";
-import { columns } from "../../../packages/text-files/columns.ts";
+import { columns } from "../../../packages/strings/columns.ts";
 import { command } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import type { Result } from "../output.ts";

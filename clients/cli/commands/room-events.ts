@@ -1,6 +1,6 @@
 import { text } from "node:stream/consumers";
 import type { JoinedRoom, RoomEvent } from "#sdk";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import { command } from "../command.ts";
 import { UsageError } from "../errors.ts";
 import { EXIT } from "../exit-codes.ts";

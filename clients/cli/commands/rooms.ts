@@ -1,5 +1,5 @@
 import type { NewRoom, Room, RoomAgent, RoomAgentState, RoomEventDefinition } from "#sdk";
-import { columns } from "../../../packages/text-files/columns.ts";
+import { columns } from "../../../packages/strings/columns.ts";
 import type { Options } from "../arguments.ts";
 import { command } from "../command.ts";
 import type { OptionValues } from "../command-line.ts";

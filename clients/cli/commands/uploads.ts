@@ -1,7 +1,7 @@
 import type { RestClient, ResumableUpload, UploadedFile } from "#sdk";
 import { GatewayError } from "#sdk/shared/errors";
 import { sizeText } from "#sdk/view/size-text";
-import { columns } from "../../../packages/text-files/columns.ts";
+import { columns } from "../../../packages/strings/columns.ts";
 import { command } from "../command.ts";
 import { CommandError, UsageError } from "../errors.ts";
 import { localFile, saveDownload, uploadLocalFile } from "../local-file.ts";

@@ -1,5 +1,5 @@
 import type { Agent, AgentPricing, TokenPricing } from "#sdk";
-import { columns } from "../../../packages/text-files/columns.ts";
+import { columns } from "../../../packages/strings/columns.ts";
 import { isFree } from "../../shared/price-amounts.ts";
 import { SANDBOX_SWITCH, sandboxNotes } from "../../shared/sandbox-notes.ts";
 import { oneLine } from "../style.ts";

@@ -1,5 +1,5 @@
 import type { ChangedFile, ChangeTotals, FileDiff } from "#sdk";
-import { columns } from "../../../packages/text-files/columns.ts";
+import { columns } from "../../../packages/strings/columns.ts";
 import { counted } from "../../shared/counted.ts";
 import { reviewable } from "../output.ts";
 import { marked, type Style } from "../style.ts";

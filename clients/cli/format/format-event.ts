@@ -13,9 +13,9 @@ import type {
   TurnUsage,
 } from "#sdk";
 import { type SessionView, type ToolItem, type TurnView, titleOf } from "#sdk/view";
-import { type Choice, choiceQuestions } from "../../../packages/text-files/schema-choices.ts";
-import { UNSTORED_WARNING } from "../../../packages/text-files/unstored-warnings.ts";
-import { wrapLines, wrapMessage } from "../../../packages/text-files/wrap-text.ts";
+import { type Choice, choiceQuestions } from "../../../packages/conversation/schema-choices.ts";
+import { UNSTORED_WARNING } from "../../../packages/conversation/unstored-warnings.ts";
+import { wrapLines, wrapMessage } from "../../../packages/strings/wrap-text.ts";
 import { updateText } from "../../shared/branch-text.ts";
 import { summaryOf } from "../../shared/call-summary.ts";
 import { continuationOf } from "../../shared/continuation.ts";

@@ -1,6 +1,6 @@
 import { Lexer, type MarkedToken, type Token } from "marked";
-import { columns } from "../../../packages/text-files/columns.ts";
-import { wrapLines } from "../../../packages/text-files/wrap-text.ts";
+import { columns } from "../../../packages/strings/columns.ts";
+import { wrapLines } from "../../../packages/strings/wrap-text.ts";
 import { underscoredName } from "../../shared/underscored-name.ts";
 import { harmless, type Style } from "../style.ts";
 

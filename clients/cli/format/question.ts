@@ -1,5 +1,4 @@
 import type { Answer, PermissionRequested, QuestionRequested } from "#sdk";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import {
   asSchema,
   type Choice,
@@ -8,7 +7,8 @@ import {
   readChoiceAnswer,
   type Schema,
   schemaChoices,
-} from "../../../packages/text-files/schema-choices.ts";
+} from "../../../packages/conversation/schema-choices.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import { oneLine } from "../style.ts";
 
 /** A question to the user, which may have several steps. */

@@ -1,5 +1,5 @@
 import type { Session, SessionActivity } from "#sdk";
-import { columns } from "../../../packages/text-files/columns.ts";
+import { columns } from "../../../packages/strings/columns.ts";
 import { counted } from "../../shared/counted.ts";
 import { localMinute } from "../../shared/local-time.ts";
 import { trueStatus } from "../../shared/true-status.ts";

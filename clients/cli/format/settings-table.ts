@@ -1,6 +1,6 @@
 import type { AgentSettings, SettingValues } from "#sdk";
 import { distinctOptions } from "#sdk/view";
-import { columns } from "../../../packages/text-files/columns.ts";
+import { columns } from "../../../packages/strings/columns.ts";
 import { harmless } from "../style.ts";
 
 /** Formats the mode and the options of an agent with the values on offer, which are never shortened. Pure. */

@@ -5,7 +5,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { fetchEndpoint } from "#sdk/rest/http-request";
 import { readError } from "#sdk/rest/http-response";
 import type { TokenSource } from "#sdk/shared/token";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 
 /** A login at a gateway with built-in accounts. */
 export interface Login {

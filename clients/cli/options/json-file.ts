@@ -1,8 +1,8 @@
 import { type Shape, unknownFields } from "../../../generated/runtime/shape.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
+import { unknownNameProblem } from "../../../packages/strings/unknown-name.ts";
 import { readTextSync, TextFileError } from "../../../packages/text-files/decode-text.ts";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import { parseJsonWithComments } from "../../../packages/text-files/json-with-comments.ts";
-import { unknownNameProblem } from "../../../packages/text-files/unknown-name.ts";
 import { UsageError } from "../errors.ts";
 
 /**

@@ -1,5 +1,5 @@
 import type { OperationModel } from "@diminuendo/typespec-protocol/model";
-import { shellQuoted } from "../../../packages/text-files/shell-words.ts";
+import { shellQuoted } from "../../../packages/strings/shell-words.ts";
 import { type ExampleRequest, parametersIn } from "../example-requests.ts";
 
 const BOUNDARY = "boundary";

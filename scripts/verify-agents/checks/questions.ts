@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { choiceQuestions, readChoiceAnswer } from "../../../packages/text-files/schema-choices.ts";
+import { choiceQuestions, readChoiceAnswer } from "../../../packages/conversation/schema-choices.ts";
 import { QUESTION_OPTIONS } from "../rig/observed-session.ts";
 import { completionOf, wasSent } from "../rig/scripted-session.ts";
 import type { Checks } from "./check.ts";

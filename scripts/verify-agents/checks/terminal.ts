@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { shellQuoted } from "../../../packages/text-files/shell-words.ts";
+import { shellQuoted } from "../../../packages/strings/shell-words.ts";
 import { NoSandbox } from "../../../server/agents/process/no-sandbox.ts";
 import { PtyProcess } from "../../../server/agents/sandbox/runner/pty-process.ts";
 import { withoutEscapes } from "../../../server/core/util/text.ts";

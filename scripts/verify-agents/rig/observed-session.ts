@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import type { QuestionRequested } from "../../../clients/typescript/src/index.ts";
-import { choiceQuestions, readChoiceAnswer } from "../../../packages/text-files/schema-choices.ts";
+import { choiceQuestions, readChoiceAnswer } from "../../../packages/conversation/schema-choices.ts";
 import type { Exchange, ScriptedModel, Step } from "../model/scripted-model.ts";
 import type { Subscription } from "../model/subscription.ts";
 import type { ScriptedSession } from "./scripted-session.ts";

@@ -2,7 +2,7 @@ import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { WebSocketServer } from "ws";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import type { AcpChannel, MessageRoute } from "../../transports/acp/acp-channel.ts";

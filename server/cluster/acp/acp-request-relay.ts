@@ -2,7 +2,7 @@ import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import { Readable } from "node:stream";
 import { CLOSE_CODES } from "../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError, outcomeUnknown } from "../../core/request/gateway-error.ts";
 import { OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";

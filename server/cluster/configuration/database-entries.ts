@@ -21,7 +21,7 @@ import {
   KvMgetParams,
   KvSetParams,
 } from "../../../generated/concordance/method-validators.js";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import { currentActor } from "../../core/request/call.ts";
 import { cursorAfter, keyBefore, received, sortKey } from "./store-calls.ts";
 import type { StoreLink } from "./store-link.ts";

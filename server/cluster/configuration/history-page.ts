@@ -1,6 +1,6 @@
 import type { Change } from "#concordance-client";
 import { LIMITS } from "../../../generated/concordance/limits.ts";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import type { Changes } from "../../features/settings/store-connection.ts";
 import type { StoreLink } from "./store-link.ts";
 

@@ -1,6 +1,6 @@
 import { ConcordanceError, type ErrorDetail, encodeParams } from "#concordance-client";
 import { explain, type Validator } from "../../../generated/runtime/validation.ts";
-import { parseExact, validateExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact, validateExact } from "../../../packages/json/exact-json.ts";
 import { parsedJson } from "../../core/util/json.ts";
 
 /** Validation keyword for the size of a JSON value. */

@@ -3,7 +3,7 @@ import { Agent, type IncomingMessage, type ServerResponse, request as send } fro
 import { text } from "node:stream/consumers";
 import type { ErrorCode } from "../../../generated/gateway/types.ts";
 import { LeftClusterError } from "../../../packages/event-log/storage-error.ts";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { GatewayError, type GatewayErrorData } from "../../core/request/gateway-error.ts";

@@ -1,5 +1,5 @@
 import type { ErrorCode } from "../../../generated/gateway/types.ts";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import type { GatewayErrorData } from "../../core/request/gateway-error.ts";
 import type { HttpRequest } from "../../transports/rest/operation-pipeline.ts";
 import type { RelayedCaller } from "./relayed-caller.ts";

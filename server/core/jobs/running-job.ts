@@ -1,5 +1,5 @@
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import type { Logger } from "../observability/logger.ts";
 import { BY_GATEWAY, journalEntry } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";

@@ -1,5 +1,5 @@
 import pino from "pino";
-import { fileOutput } from "../../../packages/text-files/log-output.ts";
+import { fileOutput } from "../../../packages/streams/log-output.ts";
 import { mayContainSecrets, redactSecrets } from "../security/redact-secrets.ts";
 
 /** Structured logger. Lines about a request, tenant or session contain its ID. Never log tokens. */

@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { randomUUID } from "node:crypto";
 import type { OperationResult } from "../../../generated/runtime/operation-types.ts";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import type { Logger } from "../observability/logger.ts";
 import type { Actor } from "../storage/journal-entry.ts";
 import type { Statement } from "../storage/requests.ts";

@@ -1,4 +1,4 @@
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import type { SqlValue } from "./requests.ts";
 
 /** A row by the names of its columns. */

@@ -1,5 +1,5 @@
 // Requests can contain a `bigint`, which the thread must be able to serialize.
-import "../../../packages/text-files/exact-json.ts";
+import "../../../packages/json/exact-json.ts";
 import { parentPort } from "node:worker_threads";
 import { toStorageError } from "../../../packages/event-log/storage-error.ts";
 import type { CallMessage, ThreadMessage } from "./requests.ts";

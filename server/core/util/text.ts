@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from "node:util";
-import { gapMark } from "../../../packages/text-files/without-middle.ts";
+import { gapMark } from "../../../packages/strings/without-middle.ts";
 
 /** Marks a gap if there is no room for its length. */
 const SHORT_GAP_MARK = "[…]";

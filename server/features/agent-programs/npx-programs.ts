@@ -6,7 +6,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { untilAborted } from "../../../packages/async/timeout.ts";
-import { shellQuoted } from "../../../packages/text-files/shell-words.ts";
+import { shellQuoted } from "../../../packages/strings/shell-words.ts";
 import { managedProgramOf } from "../../agents/agent-programs.ts";
 import { readHomeFile, writeHomeFile } from "../../agents/home/home-files.ts";
 import { linkTools } from "../../agents/home/home-tools.ts";

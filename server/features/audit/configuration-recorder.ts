@@ -1,7 +1,7 @@
 import { type Change, CompactedError } from "#concordance-client";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
-import { percentDecoded } from "../../../packages/text-files/percent-decoding.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
+import { percentDecoded } from "../../../packages/strings/percent-decoding.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { type Actor, BY_GATEWAY, byUser, type EntryDraft, eventEntry } from "../../core/storage/journal-entry.ts";
 import type { Statement } from "../../core/storage/requests.ts";

@@ -1,5 +1,5 @@
 import type { AuditEntry, JournalEntry } from "../../../generated/gateway/types.ts";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import type { JournalRow } from "./journal-reader.ts";
 import { jsonDiff } from "./json-diff.ts";
 

@@ -1,6 +1,6 @@
 import { v7 as uuidv7 } from "uuid";
 import type { ErrorCode, RunCause, RunStatus } from "../../../generated/gateway/types.ts";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import { addJob, cancelJob } from "../../core/jobs/add-job.ts";
 import type { JobType } from "../../core/jobs/job.ts";
 import { type Columns, flag, fromRow, group, json, type Row } from "../../core/storage/columns.ts";

@@ -5,10 +5,10 @@ import type { LogBroadcaster } from "../../../packages/event-log/log-broadcaster
 import type { EventSource } from "../../../packages/event-log/replay.ts";
 import { textFrames } from "../../../packages/event-log/text-frame.ts";
 import { SECTION } from "../../../packages/event-log/wal-format.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import { ANY_EVENT, definitionOf, type RoomDefinition, storedEvents } from "../../../packages/rooms/src/core/definitions.ts";
 import { headOf, seqOf } from "../../../packages/rooms/src/core/events.ts";
 import type { HistorySelection, OpenedLog, Pruning, RemovedEvents, RoomStorage } from "../../../packages/rooms/src/core/storage.ts";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { RoomSelection, SelectedEvents } from "../../core/storage/projections/room-database.ts";
 import type { Statement } from "../../core/storage/requests.ts";

@@ -2,7 +2,7 @@ import { RoomsFile as ROOMS_SHAPE } from "../../../generated/gateway/file-shapes
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import type { PredefinedRoom, RoomsFile } from "../../../generated/gateway/types.ts";
 import { unknownFields } from "../../../generated/runtime/shape.ts";
-import { unknownNameProblem } from "../../../packages/text-files/unknown-name.ts";
+import { unknownNameProblem } from "../../../packages/strings/unknown-name.ts";
 import { ConfigError } from "../../core/config/environment.ts";
 import { parseSettingsFile, readSettingsFile } from "../../core/config/settings-file.ts";
 import { isRecord } from "../../core/util/objects.ts";

@@ -1,6 +1,6 @@
 import type { ErrorCode } from "../../../generated/gateway/types.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import type { Restriction } from "../../../packages/rooms/src/core/participant.ts";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import type { Membership } from "../../core/request/membership.ts";
 import { VisitorAccess } from "../../core/request/visitor.ts";

@@ -3,7 +3,7 @@ import { lstat, readdir, readFile, readlink, realpath, stat, symlink } from "nod
 import { homedir } from "node:os";
 import { dirname, join, relative, resolve } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { shellQuoted } from "../../../packages/text-files/shell-words.ts";
+import { shellQuoted } from "../../../packages/strings/shell-words.ts";
 import { excludeFiles } from "../../files/workspace/git-exclusions.ts";
 import { PERMISSIONS, removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { isWithin, nullIfOutside, readInside, withEntry } from "../../files/workspace/workspace-path.ts";

@@ -1,5 +1,5 @@
 import type { RepositorySetup, SetupChoice } from "../../../generated/gateway/types.ts";
-import { shellWord } from "../../../packages/text-files/shell-words.ts";
+import { shellWord } from "../../../packages/strings/shell-words.ts";
 import { type Fields, fieldsOf, isRecord, omitUndefined } from "../../core/util/objects.ts";
 
 /* Converts the settings of Conductor and Paseo. All functions are pure. */

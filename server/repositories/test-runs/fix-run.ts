@@ -1,5 +1,5 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
-import { shellWord } from "../../../packages/text-files/shell-words.ts";
+import { shellWord } from "../../../packages/strings/shell-words.ts";
 import { generatedPaths } from "../../sessions/changes/generated-files.ts";
 import { changedPaths, SUBMODULE } from "../../sessions/changes/tree-diff.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";

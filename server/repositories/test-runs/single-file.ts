@@ -1,6 +1,6 @@
 /* Narrows the test command of a repository to one file. */
 import { dirname, normalize } from "node:path/posix";
-import { shellWord } from "../../../packages/text-files/shell-words.ts";
+import { shellWord } from "../../../packages/strings/shell-words.ts";
 import type { TestFile } from "./test-run.ts";
 
 interface Runner {

@@ -2,7 +2,7 @@ import type { GetEventsReceived, GetHistoryReceived, HistoryHandlers } from "../
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { ConversationStarted, DurableEvent, FilesLost, HistoryMessage } from "../../../generated/gateway/types.ts";
 import { payloads } from "../../../packages/event-log/text-frame.ts";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import type { Call, SessionRef } from "../../core/request/call.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { unlessDeleted } from "../errors.ts";

@@ -11,7 +11,7 @@ import type {
   TurnStarted,
   TurnStopped,
 } from "../../../generated/gateway/types.ts";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import type { SqlValue } from "../../core/storage/requests.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import { omitUndefined } from "../../core/util/objects.ts";

@@ -9,7 +9,7 @@ import type {
   TurnUsage,
   UsageUpdated,
 } from "../../../generated/gateway/types.ts";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import type { RequestAnswer } from "../../agents/runtime/turn-outcome.ts";
 import type { AcceptedTurn } from "../../core/storage/accepted-turn.ts";
 import { omitUndefined } from "../../core/util/objects.ts";

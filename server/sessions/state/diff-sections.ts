@@ -1,5 +1,5 @@
 import type { DiffBlock } from "../../../generated/gateway/types.ts";
-import { withoutMiddle } from "../../../packages/text-files/without-middle.ts";
+import { withoutMiddle } from "../../../packages/strings/without-middle.ts";
 
 /*
  * Shortens a diff to its changes. A comparison by lines would hold the thread for texts of megabytes, and could not shorten one long

@@ -2,7 +2,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import type { ToolContent } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
-import { withoutMiddle } from "../../../packages/text-files/without-middle.ts";
+import { withoutMiddle } from "../../../packages/strings/without-middle.ts";
 import { shortenDiff } from "./diff-sections.ts";
 
 /** Lengths to which texts are truncated in an event that is too large, in UTF-16 units. They are tried in order until the event fits. */

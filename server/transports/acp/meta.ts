@@ -1,7 +1,7 @@
 import * as validators from "../../../generated/gateway/config-validators.js";
 import type { AcpAuthenticateMeta, AcpNewSessionMeta, AcpPromptMeta, AcpResumeMeta } from "../../../generated/gateway/types.ts";
 import { explain, type Validator } from "../../../generated/runtime/validation.ts";
-import { validateExact } from "../../../packages/text-files/exact-json.ts";
+import { validateExact } from "../../../packages/json/exact-json.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { isRecord } from "../../core/util/objects.ts";
 

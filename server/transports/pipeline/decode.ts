@@ -3,7 +3,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { MESSAGES, type MessageRow, type MessageType } from "../../../generated/gateway/messages.ts";
 import { SCALARS } from "../../../generated/gateway/scalars.ts";
 import { codePoints, explain } from "../../../generated/runtime/validation.ts";
-import { parseExact, validateExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact, validateExact } from "../../../packages/json/exact-json.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { exceededBound, outerFields, parsedJson } from "../../core/util/json.ts";
 import { type Fields, fieldsOf, isRecord } from "../../core/util/objects.ts";

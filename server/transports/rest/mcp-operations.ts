@@ -1,5 +1,5 @@
 import type * as rest from "../../../generated/gateway/operations.ts";
-import { parseExact, roundIntegers } from "../../../packages/text-files/exact-json.ts";
+import { parseExact, roundIntegers } from "../../../packages/json/exact-json.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import type { McpOptions } from "./mcp-server.ts";

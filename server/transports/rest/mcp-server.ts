@@ -15,7 +15,7 @@ import { ROUTES, type RouteRow } from "../../../generated/gateway/routes.ts";
 import type { McpRange } from "../../../generated/gateway/types.ts";
 import type { Shape } from "../../../generated/runtime/shape.ts";
 import { explain } from "../../../generated/runtime/validation.ts";
-import { parseExact, validateExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact, validateExact } from "../../../packages/json/exact-json.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import { invalidField } from "../../core/request/gateway-error.ts";
 import { toGatewayError } from "../../core/request/report-error.ts";

@@ -5,7 +5,7 @@ import type { RouteRow } from "../../../generated/gateway/routes.ts";
 import type { ByteStream, OperationResult, ReceivedFile } from "../../../generated/runtime/operation-types.ts";
 import { explain, type Validator } from "../../../generated/runtime/validation.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
-import { validateExact } from "../../../packages/text-files/exact-json.ts";
+import { validateExact } from "../../../packages/json/exact-json.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
 import type { Logger } from "../../core/observability/logger.ts";
 import { authorize, type SessionFinder } from "../../core/request/authorize.ts";

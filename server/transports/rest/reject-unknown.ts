@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { type Shape, type UnknownField, unknownFields } from "../../../generated/runtime/shape.ts";
-import { unknownNameProblem } from "../../../packages/text-files/unknown-name.ts";
+import { unknownNameProblem } from "../../../packages/strings/unknown-name.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { truncate } from "../../core/security/error-message.ts";
 import { escapePointer } from "../../core/util/escaping.ts";

@@ -1,5 +1,5 @@
 import { Decoder, Encoder } from "socket.io-parser";
-import { parseExact } from "../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../packages/json/exact-json.ts";
 import { parsedJson } from "../../core/util/json.ts";
 
 class ExactDecoder extends Decoder {}

@@ -1,5 +1,5 @@
 import type { Budget, RestClient, SpendingLimits, TenantBudget } from "#sdk";
-import { columns } from "../../../../packages/text-files/columns.ts";
+import { columns } from "../../../../packages/strings/columns.ts";
 import { enteredAmount } from "../../../shared/price-amounts.ts";
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";

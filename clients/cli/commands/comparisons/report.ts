@@ -1,6 +1,6 @@
 import type { Attempt, Comparison, ComparisonEstimate, TestChange, TestRun, TurnUsage } from "#sdk";
 import { describeTestChanges, describeTestRun, describeVerdict, type ResultText } from "#sdk/view/comparison-text";
-import { columns } from "../../../../packages/text-files/columns.ts";
+import { columns } from "../../../../packages/strings/columns.ts";
 import { creditText, usageCost } from "../../../shared/cost-text.ts";
 import { formatPath, formatTotals } from "../../format/changed-files.ts";
 import { shortId } from "../../session-reference.ts";

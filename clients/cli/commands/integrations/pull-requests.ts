@@ -1,5 +1,5 @@
 import type { ChangedFilePage, NewPush, PullRequestFeedback, RestClient, Session, SessionPullRequest } from "#sdk";
-import { columns } from "../../../../packages/text-files/columns.ts";
+import { columns } from "../../../../packages/strings/columns.ts";
 import { keptBranchNote } from "../../../shared/branch-text.ts";
 import { hasWork, lacksCommit } from "../../../shared/next-step.ts";
 import { checkResult, LACKED_COMMIT, reviewerNames, waitingNotes } from "../../../shared/pull-request-text.ts";

@@ -1,5 +1,5 @@
 import type { Repository, RepositorySetup, SetupProposal } from "#sdk";
-import { markUnseen } from "../../../../packages/text-files/unseen-characters.ts";
+import { markUnseen } from "../../../../packages/strings/unseen-characters.ts";
 import { setupPatch, setupRows } from "../../../shared/repository-setup.ts";
 import { trustStateText } from "../../../shared/repository-trust.ts";
 import { command } from "../../command.ts";

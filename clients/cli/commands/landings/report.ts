@@ -1,7 +1,7 @@
 import type { Landing, RestClient } from "#sdk";
-import { columns } from "../../../../packages/text-files/columns.ts";
-import { shellWord } from "../../../../packages/text-files/shell-words.ts";
-import { wrap, wrapLines } from "../../../../packages/text-files/wrap-text.ts";
+import { columns } from "../../../../packages/strings/columns.ts";
+import { shellWord } from "../../../../packages/strings/shell-words.ts";
+import { wrap, wrapLines } from "../../../../packages/strings/wrap-text.ts";
 import {
   FIX_COMMAND_ADVICE,
   isOpenLanding,

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { GatewayStatus, RestClient, Takeover } from "#sdk";
 import { ConnectionLostError, GatewayError } from "#sdk/shared/errors";
 import { unsentOf } from "#sdk/shared/unsent";
-import { drainLossText, unstoredText } from "../../../../packages/text-files/unstored-warnings.ts";
+import { drainLossText, unstoredText } from "../../../../packages/conversation/unstored-warnings.ts";
 import { strandedTexts } from "../../../shared/unstored-text.ts";
 import { waitingTexts } from "../../../shared/worker-labels.ts";
 import { command } from "../../command.ts";

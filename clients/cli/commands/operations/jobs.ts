@@ -1,5 +1,5 @@
 import type { Job } from "#sdk";
-import { columns } from "../../../../packages/text-files/columns.ts";
+import { columns } from "../../../../packages/strings/columns.ts";
 import { collect } from "../../../shared/collect.ts";
 import { counted } from "../../../shared/counted.ts";
 import { command } from "../../command.ts";

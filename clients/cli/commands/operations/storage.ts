@@ -1,6 +1,6 @@
 import { waitForWork } from "#sdk/rest/wait-for-work";
 import { sizeText } from "#sdk/view/size-text";
-import { columns } from "../../../../packages/text-files/columns.ts";
+import { columns } from "../../../../packages/strings/columns.ts";
 import { diskText, freedLines, kindRows, WORKSPACE_STATES } from "../../../shared/storage-text.ts";
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";

@@ -1,5 +1,5 @@
 import type { OwnerInvitation, RestClient, Tenant, TenantPatch } from "#sdk";
-import { columns } from "../../../../packages/text-files/columns.ts";
+import { columns } from "../../../../packages/strings/columns.ts";
 import { counted } from "../../../shared/counted.ts";
 import type { Options } from "../../arguments.ts";
 import { command } from "../../command.ts";

@@ -19,7 +19,7 @@ import {
   separatesText,
   textOf,
 } from "#sdk/view";
-import { UNSTORED_WARNING } from "../../../../packages/text-files/unstored-warnings.ts";
+import { UNSTORED_WARNING } from "../../../../packages/conversation/unstored-warnings.ts";
 import { pauseText } from "../../../shared/pause-text.ts";
 import { failureText, lossText } from "../../../shared/turn-text.ts";
 import { EXIT, type ExitCode } from "../../exit-codes.ts";

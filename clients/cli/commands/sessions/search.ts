@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { MarkedText, RestClient, SearchHit, SearchPage } from "#sdk";
-import { wrapLines } from "../../../../packages/text-files/wrap-text.ts";
+import { wrapLines } from "../../../../packages/strings/wrap-text.ts";
 import { localMinute } from "../../../shared/local-time.ts";
 import { relaxedText } from "../../../shared/search-text.ts";
 import type { Options } from "../../arguments.ts";

@@ -1,5 +1,5 @@
 import type { PrivateSession, RestClient, Session } from "#sdk";
-import { columns } from "../../../../packages/text-files/columns.ts";
+import { columns } from "../../../../packages/strings/columns.ts";
 import { moneyText } from "../../../shared/cost-text.ts";
 import { isReviewer } from "../../../shared/review-terms.ts";
 import { command } from "../../command.ts";

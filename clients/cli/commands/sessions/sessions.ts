@@ -1,6 +1,6 @@
 import type { Session } from "#sdk";
-import { columns } from "../../../../packages/text-files/columns.ts";
-import { UNSTORED_WARNING } from "../../../../packages/text-files/unstored-warnings.ts";
+import { UNSTORED_WARNING } from "../../../../packages/conversation/unstored-warnings.ts";
+import { columns } from "../../../../packages/strings/columns.ts";
 import { collect } from "../../../shared/collect.ts";
 import { moneyText } from "../../../shared/cost-text.ts";
 import { localMinute } from "../../../shared/local-time.ts";

@@ -5,7 +5,7 @@ import type { Export, Import, RestClient, TransferProblem, UploadedFile, WaitOpt
 import { GatewayError } from "#sdk/shared/errors";
 import { sizeText } from "#sdk/view/size-text";
 import { positionOf, summaryOf } from "#sdk/view/transfer-text";
-import { wrapLines, wrapMessage } from "../../../../packages/text-files/wrap-text.ts";
+import { wrapLines, wrapMessage } from "../../../../packages/strings/wrap-text.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";

@@ -1,6 +1,6 @@
 import type { Answer, PendingRequest, RestClient, SessionActivity, WaitOptions } from "#sdk";
 import { waitForWork } from "#sdk/rest/wait-for-work";
-import { wrapLines } from "../../../../packages/text-files/wrap-text.ts";
+import { wrapLines } from "../../../../packages/strings/wrap-text.ts";
 import { isOpenLanding } from "../../../shared/landing.ts";
 import { pauseText } from "../../../shared/pause-text.ts";
 import { command } from "../../command.ts";

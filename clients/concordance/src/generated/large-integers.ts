@@ -1,4 +1,4 @@
-// Generated from packages/text-files/large-integers.ts by `npm run generate`. Do not edit.
+// Generated from packages/json/large-integers.ts by `npm run generate`. Do not edit.
 
 /** Older browsers lack it. They get rounded numbers. */
 export const { rawJSON } = JSON as { rawJSON?: (text: string) => object };

@@ -1,5 +1,5 @@
 import type { AccountTenant } from "../../../../generated/gateway/types.ts";
-import { percentDecoded } from "../../../../packages/text-files/percent-decoding.ts";
+import { percentDecoded } from "../../../../packages/strings/percent-decoding.ts";
 import { ROOT } from "../page/root.ts";
 import { chooseTenant, chosenTenant } from "../page/tenant.ts";
 import { auth } from "./auth-client.ts";

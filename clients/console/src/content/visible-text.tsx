@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { codePointLabel, splitAtUnseen } from "../../../../packages/text-files/unseen-characters.ts";
+import { codePointLabel, splitAtUnseen } from "../../../../packages/strings/unseen-characters.ts";
 
 /** Returns a text with a mark for each character that would not be seen, so that what is read is what runs. */
 export function visibleText(text: string): ComponentChildren {

@@ -2,7 +2,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { TurnStarted } from "#sdk";
 import type { TerminalView, ThoughtItem, ToolItem } from "#sdk/view";
-import { withoutMiddle } from "../../../../packages/text-files/without-middle.ts";
+import { withoutMiddle } from "../../../../packages/strings/without-middle.ts";
 import { type CallSummary, gapIn, summaryOf } from "../../../shared/call-summary.ts";
 import { commandOf, subjectOf } from "../../../shared/request-subject.ts";
 import { relativePaths } from "../../../shared/workspace-paths.ts";

@@ -1,6 +1,6 @@
 import { computed, signal } from "@preact/signals";
 import { CLOSE_CODES, DiminuendoClient, type Identity, type Permission, type StateChange } from "#sdk";
-import { parseExact } from "../../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../../packages/json/exact-json.ts";
 import { recoveries } from "../page/reloading.ts";
 import { ROOT, SIGN_IN } from "../page/root.ts";
 import { signInAgain, token } from "./sign-in/token.ts";

@@ -1,4 +1,4 @@
-import { unstoredText } from "../../../../packages/text-files/unstored-warnings.ts";
+import { unstoredText } from "../../../../packages/conversation/unstored-warnings.ts";
 import { drainWarning } from "../../../shared/unstored-text.ts";
 import { isStarting, waitingTexts } from "../../../shared/worker-labels.ts";
 import "../styles/gateways.css";

@@ -1,5 +1,5 @@
-import { parseExact } from "../../../../packages/text-files/exact-json.ts";
-import { asSchema, type Choice, type Schema, schemaChoices } from "../../../../packages/text-files/schema-choices.ts";
+import { asSchema, type Choice, type Schema, schemaChoices } from "../../../../packages/conversation/schema-choices.ts";
+import { parseExact } from "../../../../packages/json/exact-json.ts";
 
 /** A field of a question's form. */
 export interface FormField {

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import type { PendingRequest } from "#sdk";
-import type { Choice } from "../../../../packages/text-files/schema-choices.ts";
+import type { Choice } from "../../../../packages/conversation/schema-choices.ts";
 import { SandboxNote } from "../composer/sandbox-note.tsx";
 import { visibleText } from "../content/visible-text.tsx";
 import { sessions } from "../gateway/sessions.ts";

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useId, useMemo, useState } from "preact/hooks";
 import type { QuestionRequested } from "#sdk";
-import { type Choice, choiceQuestions } from "../../../../packages/text-files/schema-choices.ts";
+import { type Choice, choiceQuestions } from "../../../../packages/conversation/schema-choices.ts";
 import { visibleText } from "../content/visible-text.tsx";
 import { useShortcuts } from "../page/shortcuts.ts";
 import { Button } from "../ui/button.tsx";

@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
 import type { PendingRequest, SessionActivity } from "#sdk";
-import { choiceQuestions } from "../../../../packages/text-files/schema-choices.ts";
+import { choiceQuestions } from "../../../../packages/conversation/schema-choices.ts";
 import { trueStatus } from "../../../shared/true-status.ts";
 import { visibleText } from "../content/visible-text.tsx";
 import { agentTitle } from "../gateway/agents.ts";

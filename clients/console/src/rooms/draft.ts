@@ -1,5 +1,5 @@
 import type { NewRoom, Room, RoomAgent, RoomEventDefinition, RoomPatch } from "#sdk";
-import { parseExact } from "../../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../../packages/json/exact-json.ts";
 
 /** An event as it is typed. */
 export interface EventDraft {

@@ -1,4 +1,4 @@
-import { parseExact } from "../../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../../packages/json/exact-json.ts";
 
 /** Returns the data that somebody has typed: JSON as it is, and other text as `{ text }`. Pure. @throws Error for broken JSON */
 export function readEventData(typed: string): unknown {

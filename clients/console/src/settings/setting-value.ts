@@ -1,4 +1,4 @@
-import { parseExact } from "../../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../../packages/json/exact-json.ts";
 
 /** Reads a value that a person typed: JSON, and everything else as text. Pure. */
 export function readValue(typed: string): unknown {

@@ -2,7 +2,7 @@ import type { Readable, Writable } from "node:stream";
 import { type AnyMessage, methods, type Stream } from "@agentclientprotocol/sdk";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { wellFormedJson } from "../../../../packages/event-log/well-formed-json.ts";
-import { type Excess, LineSplitter } from "../../../../packages/text-files/line-splitter.ts";
+import { type Excess, LineSplitter } from "../../../../packages/streams/line-splitter.ts";
 import { hasTooManyValues } from "../../../core/util/json.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 import { SMALL_JSON } from "../../../core/util/sliced-json.ts";

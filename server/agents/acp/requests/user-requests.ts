@@ -8,7 +8,7 @@ import {
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { PermissionOption } from "../../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../../generated/runtime/validation.ts";
-import { withoutMiddle } from "../../../../packages/text-files/without-middle.ts";
+import { withoutMiddle } from "../../../../packages/strings/without-middle.ts";
 import { truncate } from "../../../core/security/error-message.ts";
 import { isRecord } from "../../../core/util/objects.ts";
 import type { AgentContext, AgentPermission, TurnOutput } from "../../runtime/agent-runtime.ts";

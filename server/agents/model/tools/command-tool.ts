@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { z } from "zod";
-import { shellQuoted } from "../../../../packages/text-files/shell-words.ts";
-import { withoutMiddle } from "../../../../packages/text-files/without-middle.ts";
+import { shellQuoted } from "../../../../packages/strings/shell-words.ts";
+import { withoutMiddle } from "../../../../packages/strings/without-middle.ts";
 import { withoutEscapes } from "../../../core/util/text.ts";
 import { relativeToWorkspace } from "../../../files/workspace/workspace-path.ts";
 import { HostedTerminals } from "../../acp/requests/hosted-terminals.ts";

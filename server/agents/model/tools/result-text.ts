@@ -1,4 +1,4 @@
-import { withoutMiddle } from "../../../../packages/text-files/without-middle.ts";
+import { withoutMiddle } from "../../../../packages/strings/without-middle.ts";
 import type { ExtractedText } from "../../../files/documents/extracted-text.ts";
 import { lineRange } from "../../acp/requests/file-requests.ts";
 

@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ScreenUpdate } from "../../../../generated/gateway/types.ts";
 import { waitAtMost } from "../../../../packages/async/timeout.ts";
-import { LineSplitter } from "../../../../packages/text-files/line-splitter.ts";
+import { LineSplitter } from "../../../../packages/streams/line-splitter.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import { parsedRecord } from "../../../core/util/json.ts";
 import type { Isolation } from "../../process/isolation.ts";

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { drainLossText } from "../../../../packages/text-files/unstored-warnings.ts";
+import { drainLossText } from "../../../../packages/conversation/unstored-warnings.ts";
 import { EXIT_FAILURE } from "../../bootstrap.ts";
 import { prepareDrain, readDrainReport } from "../../drain-report.ts";
 import { readProcess } from "../../gateway-process.ts";

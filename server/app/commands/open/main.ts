@@ -16,7 +16,7 @@ import type {
 import { directFetch } from "../../../../packages/network/fetch.ts";
 import { isOwnPort, readSocketTable } from "../../../../packages/network/tcp-sockets.ts";
 import { trustText } from "../../../../packages/project-setup/trust-text.ts";
-import { wrapMessage } from "../../../../packages/text-files/wrap-text.ts";
+import { wrapMessage } from "../../../../packages/strings/wrap-text.ts";
 import { PROGRAMS } from "../../../agents/agent-programs.ts";
 import { mainFolderOf } from "../../../agents/user-setup/project.ts";
 import type { Env } from "../../../core/config/variables.ts";

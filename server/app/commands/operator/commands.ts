@@ -1,5 +1,5 @@
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
-import { columns } from "../../../../packages/text-files/columns.ts";
+import { columns } from "../../../../packages/strings/columns.ts";
 import { grantCredits } from "../../../billing/grant.ts";
 import { EmailDomains, normalizeDomain } from "../../../core/platform/email-domains.ts";
 import { readFact } from "../../../core/platform/gateway-facts.ts";

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { v7 as uuidv7 } from "uuid";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { isConditionFailure } from "../../../../packages/event-log/storage-error.ts";
-import { parseExact } from "../../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../../packages/json/exact-json.ts";
 import type { HookResponse } from "../../../core/modules/integration.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";

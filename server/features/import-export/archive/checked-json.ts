@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { explain, type Validator } from "../../../../generated/runtime/validation.ts";
-import { parseExact, validateExact } from "../../../../packages/text-files/exact-json.ts";
+import { parseExact, validateExact } from "../../../../packages/json/exact-json.ts";
 import { truncate } from "../../../core/security/error-message.ts";
 import { hasMoreValues, parsedJson } from "../../../core/util/json.ts";
 import { TransferError } from "../transfer-error.ts";

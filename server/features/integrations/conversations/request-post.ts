@@ -1,7 +1,7 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { PermissionRequested, QuestionRequested, ToolContent } from "../../../../generated/gateway/types.ts";
-import { type ChoiceQuestion, choiceIndex, choiceQuestions, readChoiceAnswer } from "../../../../packages/text-files/schema-choices.ts";
-import { markUnseen } from "../../../../packages/text-files/unseen-characters.ts";
+import { type ChoiceQuestion, choiceIndex, choiceQuestions, readChoiceAnswer } from "../../../../packages/conversation/schema-choices.ts";
+import { markUnseen } from "../../../../packages/strings/unseen-characters.ts";
 import type { RequestAnswer } from "../../../agents/runtime/turn-outcome.ts";
 import { truncate } from "../../../core/security/error-message.ts";
 import { isRecord } from "../../../core/util/objects.ts";

@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import { withoutMiddle } from "../../../../packages/text-files/without-middle.ts";
+import { withoutMiddle } from "../../../../packages/strings/without-middle.ts";
 import { markdownWithoutMentions } from "../../../core/markdown/without-mentions.ts";
 import type { IntegrationSettings } from "../../../core/modules/integration.ts";
 import { fenced } from "../../../core/util/escaping.ts";

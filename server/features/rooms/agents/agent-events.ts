@@ -1,9 +1,9 @@
+import { parseExact } from "../../../../packages/json/exact-json.ts";
 import type { Channel } from "../../../../packages/rooms/src/core/channel.ts";
 import { parseEvent, type RoomEvent } from "../../../../packages/rooms/src/core/events.ts";
 import { DATA_BYTES } from "../../../../packages/rooms/src/core/limits.ts";
 import type { Room } from "../../../../packages/rooms/src/core/room.ts";
 import type { EventSpan } from "../../../../packages/rooms/src/core/wire.ts";
-import { parseExact } from "../../../../packages/text-files/exact-json.ts";
 
 const PAGE = { maxBytes: 256 * 1024, maxCount: 5000 };
 

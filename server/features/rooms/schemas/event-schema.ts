@@ -1,6 +1,6 @@
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import { hasBigInt } from "../../../../packages/json/exact-json.ts";
 import { countValues } from "../../../../packages/rooms/src/count-values.ts";
-import { hasBigInt } from "../../../../packages/text-files/exact-json.ts";
 import { TaskPool } from "../../../core/threads/task-pool.ts";
 import { TaskLimitError } from "../../../core/threads/task-protocol.ts";
 import { inTenantSlice } from "../../../core/threads/tenant-slice.ts";

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { CompactedError, ConnectionError } from "#concordance-client";
 import { LIMITS as STORE } from "../../../../generated/concordance/limits.ts";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { parseExact } from "../../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../../packages/json/exact-json.ts";
 import { unavailable } from "../config-errors.ts";
 import type { Changes, StoreHistory } from "../store-connection.ts";
 import { type RestReader, restReader, type StoreNodes } from "./store-nodes.ts";

@@ -1,7 +1,7 @@
 import { ConcordanceClient, type Operation } from "#concordance-client";
 import { LIMITS as STORE } from "../../../../generated/concordance/limits.ts";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
-import { parseExact } from "../../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../../packages/json/exact-json.ts";
 import type { ConnectStore } from "../store-connection.ts";
 import { ChangeReader } from "./change-reader.ts";
 import type { StoreNodes } from "./store-nodes.ts";

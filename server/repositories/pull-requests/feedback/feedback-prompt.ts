@@ -1,6 +1,6 @@
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { FailedCheck, PullRequestFeedback, PullRequestThread } from "../../../../generated/gateway/types.ts";
-import { markUnseen } from "../../../../packages/text-files/unseen-characters.ts";
+import { markUnseen } from "../../../../packages/strings/unseen-characters.ts";
 import { withoutFileMentions } from "../../../agents/runtime/file-mentions.ts";
 import { excerpt } from "../../../core/util/text.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withClear } from "../../../../packages/text-files/clear-command.ts";
+import { withClear } from "../../../../packages/conversation/clear-command.ts";
 import { readClear } from "./clear-command.ts";
 
 test("only the whole word at the start of a prompt is the command", () => {

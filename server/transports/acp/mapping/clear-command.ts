@@ -1,6 +1,6 @@
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { NewConversation } from "../../../../generated/gateway/types.ts";
-import { summaryAfterClear } from "../../../../packages/text-files/clear-command.ts";
+import { summaryAfterClear } from "../../../../packages/conversation/clear-command.ts";
 import { invalidField } from "../../../core/request/gateway-error.ts";
 
 /** Returns the conversation that a prompt asks for with `/clear`; null for other prompts. @throws GatewayError INVALID_MESSAGE */

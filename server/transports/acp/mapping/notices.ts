@@ -10,7 +10,7 @@ import type {
   SandboxLimitExceeded,
   TurnComplete,
 } from "../../../../generated/gateway/types.ts";
-import { UNSTORED_WARNING } from "../../../../packages/text-files/unstored-warnings.ts";
+import { UNSTORED_WARNING } from "../../../../packages/conversation/unstored-warnings.ts";
 
 /** Events that people should know of, but for which the protocol has no update. */
 export type NoticeEvent =

@@ -4,7 +4,7 @@ import { PATHS } from "../../../../generated/gateway/paths.ts";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
 import type { Attachment } from "../../../../generated/gateway/types.ts";
 import { codePoints, explain } from "../../../../generated/runtime/validation.ts";
-import { percentDecoded } from "../../../../packages/text-files/percent-decoding.ts";
+import { percentDecoded } from "../../../../packages/strings/percent-decoding.ts";
 import { defaultFileName, FILES_ONLY } from "../../../agents/runtime/store-attachment.ts";
 import { type GatewayError, invalidField } from "../../../core/request/gateway-error.ts";
 import { fenced } from "../../../core/util/escaping.ts";

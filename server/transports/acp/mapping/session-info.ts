@@ -1,6 +1,6 @@
 import type { SessionInfo, SessionUpdate } from "@agentclientprotocol/sdk";
 import type { Session, SessionUpdated } from "../../../../generated/gateway/types.ts";
-import { parseExact } from "../../../../packages/text-files/exact-json.ts";
+import { parseExact } from "../../../../packages/json/exact-json.ts";
 import { eventTypeOf } from "../../../core/storage/projections/event-json.ts";
 
 /** Folder reported for sessions without one, because the protocol requires a folder. */

@@ -1,6 +1,6 @@
 import type { SessionUpdate } from "@agentclientprotocol/sdk";
 import type { AcpUpdateMeta, DurableEvent, SettingsUpdated } from "../../../../generated/gateway/types.ts";
-import { withClear } from "../../../../packages/text-files/clear-command.ts";
+import { withClear } from "../../../../packages/conversation/clear-command.ts";
 import { contentBlock } from "./content-blocks.ts";
 import { MessageIds, Paragraphs } from "./message-boundaries.ts";
 import { dividerText, type NoticeEvent, noticeText } from "./notices.ts";

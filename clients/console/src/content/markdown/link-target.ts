@@ -1,4 +1,4 @@
-import { percentDecoded } from "../../../../../packages/text-files/percent-decoding.ts";
+import { percentDecoded } from "../../../../../packages/strings/percent-decoding.ts";
 
 /** Destination of a link or an image in Markdown. */
 export type LinkTarget =

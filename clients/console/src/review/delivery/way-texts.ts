@@ -1,5 +1,5 @@
 import type { Session } from "#sdk";
-import { shellWord } from "../../../../../packages/text-files/shell-words.ts";
+import { shellWord } from "../../../../../packages/strings/shell-words.ts";
 import { ownPullRequest, updatedSource, type Way } from "../../../../shared/next-step.ts";
 
 const NAMES = {
