@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
 import { hash } from "node:crypto";
-import { createReadStream, existsSync } from "node:fs";
-import { mkdir, mkdtemp, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { createReadStream, createWriteStream, existsSync } from "node:fs";
+import { mkdir, mkdtemp, readFile, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { fileURLToPath } from "node:url";
@@ -49,7 +49,7 @@ async function downloadPackage(folder: string): Promise<string> {
 
 async function unpackDescription(archive: string, destination: string): Promise<void> {
   const entries = extract().on("entry", (header, content, next) => {
-    if (header.name === ENTRY) writeFile(destination, content).then(() => next(), next);
+    if (header.name === ENTRY) pipeline(content, createWriteStream(destination)).then(() => next(), next);
     else content.on("end", next).resume();
   });
   await pipeline(createReadStream(archive), createGunzip(), entries);
