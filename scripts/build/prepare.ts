@@ -1,7 +1,7 @@
-import { installGithubDescription } from "../test/github-description.ts";
 import { updateBundle } from "./bundle.ts";
 import { PRODUCTS, ROOT } from "./bundles.ts";
 import { compile } from "./compile.ts";
+import { installGithubDescription } from "./github-description.ts";
 import { isForCheckout } from "./npm-purpose.ts";
 import { updateWebFolder, WEB_FOLDERS } from "./web/update.ts";
 

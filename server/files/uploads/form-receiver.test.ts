@@ -51,7 +51,7 @@ test("a name that is not UTF-8 is rejected", async () => {
     yield Buffer.from(`${part("Grüße.txt", "x")}\r\n--b--`, "latin1");
   }
   const details = [{ path: "/body", message: expect.stringContaining("UTF-8") }];
-  await expect(receiveForm({ incoming: await temporaryFolder() }, form(), TYPE)).rejects.toMatchObject({ details });
+  await expect(receiveForm({ incoming: await temporaryFolder() }, form(), TYPE)).rejects.toMatchObject({ data: { details } });
 });
 
 test("a file and a form may have their maximum sizes; one byte more is rejected and leaves nothing", async () => {

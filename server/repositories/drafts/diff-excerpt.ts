@@ -84,7 +84,7 @@ export function sharedExcerpt(patch: Buffer): string {
   return encodingNote(patch) + parts.map((part) => redactSecrets(shortened(part, share)).trimEnd()).join("\n");
 }
 
-/** Returns the line that tells an agent how `decodeLines` reads a patch. Empty for UTF-8. */
+/** Returns the line that shows an agent how `decodeLines` reads a patch. Empty for UTF-8. */
 function encodingNote(patch: Buffer): string {
   return isUtf8(patch) ? "" : "[Lines that are not UTF-8 are shown as ISO-8859-1, which may be wrong.]\n";
 }
