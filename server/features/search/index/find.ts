@@ -110,9 +110,10 @@ async function matchWords(matcher: Matcher, text: string): Promise<Matches> {
   const [exact, loose] = [conditions.map(({ exact }) => [exact]), conditions.map(({ loose }) => loose)];
   const newest = (expression: Expression, lowest?: number) => matcher.newest("words", expression, MAX_MATCHES, lowest);
   const whole = await newest(exact);
-  const begun = isDeepStrictEqual(loose, exact) ? whole : await newest(loose);
-  const { widest, forms } = begun.length === MAX_MATCHES ? { widest: loose, forms: [] } : await widen(matcher, query);
   const adjacent = ordered.length === 0 || whole.length === 0 ? [] : await newest(ordered, whole.at(-1));
+  // Prefixes are the slowest to find, and would rank far behind a text that fills the results word for word.
+  const begun = adjacent.length === MAX_MATCHES || isDeepStrictEqual(loose, exact) ? whole : await newest(loose);
+  const { widest, forms } = begun.length === MAX_MATCHES ? { widest: loose, forms: [] } : await widen(matcher, query);
   const changing = [...paths.flatMap(changeExpression), ...exact];
   const isWhole = new Set(whole);
   const pasted = await changesOfPastedPath(matcher, text);

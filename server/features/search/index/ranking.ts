@@ -13,6 +13,13 @@ export interface Ranking {
   readonly weight: number;
 }
 
+/** A result, and the first ranking that has it. */
+interface Scored {
+  candidate: Candidate;
+  score: number;
+  readonly first: Ranking["candidates"];
+}
+
 /** Constant of reciprocal rank fusion. The higher it is, the more the number of rankings counts against the place in each. */
 const K = 60;
 /** Entries of the journal are rarely what somebody looks for, unless nothing else matches. */
@@ -23,18 +30,24 @@ const TIMED_BY_CHANGE: readonly Document["type"][] = ["skill", "automation", "se
 
 /** Merges rankings by reciprocal rank. Of the copies of a message in forks, only the one that was indexed first stays. Pure. */
 export function fuse(rankings: readonly Ranking[]): Candidate[] {
-  const scored = new Map<string, { candidate: Candidate; score: number; first: Ranking["candidates"] }>();
+  const scored = new Map<string, Scored>();
+  // Most candidates are in several rankings, and keys are slow to build and compare.
+  const byId = new Map<number, Scored>();
   for (const { candidates, weight } of rankings) {
-    const seen = new Set<string>();
+    const seen = new Set<Scored>();
     for (const candidate of candidates) {
       const { id, type } = candidate;
-      const key = keyOf(candidate);
-      const entry = scored.get(key) ?? { candidate, score: 0, first: candidates };
-      scored.set(key, entry);
+      let entry = byId.get(id);
+      if (entry === undefined) {
+        const key = keyOf(candidate);
+        entry = scored.get(key) ?? { candidate, score: 0, first: candidates };
+        scored.set(key, entry);
+        byId.set(id, entry);
+      }
       // The documents of a long tool call also share a key. The closest match represents them.
       if (entry.first === candidates && id < entry.candidate.id) entry.candidate = candidate;
-      if (seen.has(key)) continue;
-      seen.add(key);
+      if (seen.has(entry)) continue;
+      seen.add(entry);
       entry.score += (type === "entry" ? weight * ENTRY_WEIGHT : weight) / (K + seen.size);
     }
   }
@@ -72,6 +85,11 @@ export function facetsOf(candidates: readonly Candidate[]): SearchFacets {
     agentType: count(({ agentType }) => agentType),
     projectId: count(({ projectId }) => projectId),
     userId: count(({ userId }) => userId),
-    month: count(({ time }) => new Date(time).toISOString().slice(0, "2026-01".length)),
+    month: count(({ time }) => monthOf(new Date(time))),
   };
+}
+
+/** Faster than `toISOString`. */
+function monthOf(date: Date): string {
+  return `${date.getUTCFullYear()}-${String(date.getUTCMonth() + 1).padStart(2, "0")}`;
 }

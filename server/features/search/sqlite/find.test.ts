@@ -70,6 +70,13 @@ test("only the newest matches are counted, and a filter by time reaches the othe
   expect(await between(5, 2)).toEqual([]);
 });
 
+test("prefixes are left out only if a text fills the results word for word", async () => {
+  const many = (text: string) => Array(LIMITS.searchMatches + 1).fill(text);
+  const { snippets } = await indexTexts([...many("cannot read file"), ...many("cannot read files")]);
+  const findsPlural = async (query: string) => (await snippets(query))?.some((snippet) => snippet.endsWith("]s"));
+  expect([await findsPlural("read file"), await findsPlural("cannot file")]).toEqual([false, true]);
+});
+
 test("documents are found and removed on both sides of the border between two tables of words", async () => {
   const { path, replace, snippets } = await indexTexts(["heron old"]);
   changeRows(path, "UPDATE sqlite_sequence SET seq = ?", TABLE_SIZE - 2);
