@@ -204,6 +204,7 @@ export function withSignIns(
     hasNewerSignIn: () => copies.hasNewerSignIn(),
     adaptServer: (server) => sandbox.adaptServer?.(server) ?? server,
     processes: (variable) => sandbox.processes(variable),
+    ...(sandbox.noteProcesses && { noteProcesses: sandbox.noteProcesses.bind(sandbox) }),
     signal: (ids, signal) => sandbox.signal(ids, signal),
     async close() {
       wasClosed = true;

@@ -7,7 +7,7 @@ import { recentSockets } from "./machine-sockets.ts";
 import { OwnPorts, type PortSource } from "./own-ports.ts";
 import { withGatewayNetwork } from "./process-environment.ts";
 import { type Command, ProcessGroup, type RunningProcess } from "./process-group.ts";
-import { ancestorsOf, openFiles, processTable, withDescendants } from "./process-table.ts";
+import { ancestorsOf, isInSnapshot, openFiles, processSnapshot, processTable, withDescendants } from "./process-table.ts";
 import type { Sandbox, SandboxProcess } from "./sandbox.ts";
 import { findMarked, killStrays, markEnvironment, signalProcesses } from "./stray-processes.ts";
 
@@ -69,6 +69,11 @@ export class NoSandbox implements Sandbox {
         return { id, ancestors, isOrphan: parent !== undefined && parent !== process.pid && !all.some((other) => other.id === parent) };
       }),
     );
+  }
+
+  async noteProcesses(): Promise<(id: number) => Promise<boolean>> {
+    const snapshot = await processSnapshot();
+    return (id) => isInSnapshot(snapshot, id);
   }
 
   signal(ids: readonly number[], signal: NodeJS.Signals): Promise<void> {

@@ -3,7 +3,17 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { testWith } from "../../../scripts/test/needs.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { listProc, parsePs, processRow, processTable, processTableSync, readProc, withDescendants } from "./process-table.ts";
+import {
+  isInSnapshot,
+  listProc,
+  parsePs,
+  processRow,
+  processSnapshot,
+  processTable,
+  processTableSync,
+  readProc,
+  withDescendants,
+} from "./process-table.ts";
 
 testWith("Linux")("files and folders whose size a program controls are read up to a bound", async () => {
   const folder = await temporaryFolder();
@@ -18,6 +28,14 @@ testWith("Linux")("both tables have the row of a process", async () => {
   expect(row).toMatchObject({ id: process.pid, parent: process.ppid });
   expect(row.startTime).toBeGreaterThan(0);
   for (const table of [await processTable(), processTableSync()]) expect(table).toContainEqual(expect.objectContaining(row));
+});
+
+test("a snapshot has the processes of its time, but no later one that has reused an ID", async () => {
+  const snapshot = await processSnapshot();
+  const { startTime } = (await processRow(process.pid)) ?? expect.unreachable();
+  expect(await isInSnapshot(snapshot, process.pid)).toBe(true);
+  expect(await isInSnapshot({ ...snapshot, ids: new Set() }, process.pid)).toBe(false);
+  expect(await isInSnapshot({ ...snapshot, time: startTime - 1 }, process.pid)).toBe(false);
 });
 
 test("the output of ps on macOS gives environments, descendants and members of groups", () => {

@@ -15,6 +15,8 @@ import { sharedRead } from "./shared-read.ts";
 const ZOMBIE = "Z";
 /** Position in `statFields`. */
 const START_TIME = 19;
+/** Unit of the start times in `/proc`. */
+const TICKS_PER_SECOND = 100;
 /** Maximum number of descriptors that are examined in a process. */
 const MAX_DESCRIPTORS = 1024;
 /** Number of environments that are read at a time. Each takes a descriptor and a buffer of 64 KiB. */
@@ -53,6 +55,29 @@ const listByPs = sharedRead(async () => parsePs((await systemOutput("ps", PS_MAC
 /** Returns the IDs of all processes. */
 export async function processIds(): Promise<number[]> {
   return HAS_PROC ? idsIn(await readdir("/proc").catch(() => [])) : (await listByPs()).map(({ id }) => id);
+}
+
+/** The processes that existed at one moment. */
+export interface ProcessSnapshot {
+  readonly ids: ReadonlySet<number>;
+  /** Upper bound of their `startTime`. A process with one of the IDs and a later start has reused that ID. */
+  readonly time: number;
+}
+
+/** Notes which processes exist. With `/proc`, it reads no file of another process, so it stays cheap on a busy machine. */
+export async function processSnapshot(): Promise<ProcessSnapshot> {
+  const ids = new Set(await processIds());
+  if (!HAS_PROC) return { ids, time: Date.now() };
+  // LXC reports the uptime of the container, although start times count from that of the machine. The second clock stops during sleep.
+  const byOwnStart = Number(statFields(readProc("self/stat"))[START_TIME]) / TICKS_PER_SECOND + process.uptime();
+  const seconds = Math.max(Number.parseFloat(readProc("uptime")) || 0, byOwnStart);
+  // The further second covers the imprecision of both clocks. IDs do not wrap around that fast.
+  return { ids, time: (seconds + 1) * TICKS_PER_SECOND };
+}
+
+/** Whether an ID belongs to a process of a snapshot, and no later process has taken it. */
+export async function isInSnapshot({ ids, time }: ProcessSnapshot, id: number): Promise<boolean> {
+  return ids.has(id) && ((await processRow(id))?.startTime ?? 0) <= time;
 }
 
 /** Returns all processes. Concurrent callers share a read, because all sessions ask at once when a port opens. */

@@ -35,6 +35,11 @@ export interface Sandbox {
    * @param variable name of a variable that their environment must have
    */
   processes(variable?: string): Promise<SandboxProcess[]>;
+  /**
+   * Notes which processes exist, and returns a test of whether an ID still belongs to one of them. Omitted if `processes` is cheap, because
+   * it does not search the whole machine.
+   */
+  noteProcesses?(): Promise<(id: number) => Promise<boolean>>;
   /** Whether a detached process runs that `processes` misses because it has cleared its environment. Omitted if `close` misses it too. */
   hasUnmarkedDaemons?(): Promise<boolean>;
   /** Sends a signal to processes. Resolves when they have exited, or after a short time. */

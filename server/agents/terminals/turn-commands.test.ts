@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { NoSandbox } from "../process/no-sandbox.ts";
 import { type Environment, minimalEnvironment } from "../process/process-environment.ts";
 import type { RunningProcess } from "../process/process-group.ts";
@@ -28,7 +28,9 @@ test("a stop ends the agent's commands of the turn, and no other process", async
   const ofCommand = { IS_COMMAND: "1" };
   const commands = new TurnCommands(new Terminals(sandbox), sandbox, () => "IS_COMMAND");
   const server = await start(sandbox, "echo; read line; sh -c 'echo $$; exec sleep 1000' & wait", ofCommand);
+  const search = vi.spyOn(sandbox, "processes");
   await commands.begin();
+  expect(search).not.toHaveBeenCalled();
   server.stdin.write("\n");
   const worker = Number(String(await once(server.stdout, "data")));
   const helper = await start(sandbox, "echo; read line", {});

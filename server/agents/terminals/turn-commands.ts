@@ -12,7 +12,7 @@ export class TurnCommands {
   readonly #sandbox: Sandbox;
   readonly #variable: () => string | undefined;
   #earlierTerminals: ReadonlySet<Terminal> = new Set();
-  #earlierProcesses: ReadonlySet<number> = new Set();
+  #isEarlier: (id: number) => Promise<boolean> = async () => false;
 
   /**
    * @param variable returns the environment variable that identifies the commands which the agent runs by itself; without one they are
@@ -27,7 +27,7 @@ export class TurnCommands {
   /** Records the commands that are running at the start of a turn. */
   async begin(): Promise<void> {
     this.#earlierTerminals = new Set(this.#terminals.running);
-    this.#earlierProcesses = new Set((await this.#processes()).map(({ id }) => id));
+    this.#isEarlier = await this.#noteProcesses();
   }
 
   /** Ends the commands that were started since `begin`. Returns whether any was running. */
@@ -56,8 +56,17 @@ export class TurnCommands {
     return variable === undefined ? [] : this.#sandbox.processes(variable);
   }
 
+  async #noteProcesses(): Promise<(id: number) => Promise<boolean>> {
+    if (this.#variable() !== undefined && this.#sandbox.noteProcesses !== undefined) return this.#sandbox.noteProcesses();
+    const ids = new Set((await this.#processes()).map(({ id }) => id));
+    return async (id) => ids.has(id);
+  }
+
   async #newProcesses(): Promise<number[]> {
-    const isEarlier = (id: number) => this.#earlierProcesses.has(id);
-    return (await this.#processes()).filter(({ id, ancestors }) => ![id, ...ancestors].some(isEarlier)).map(({ id }) => id);
+    const commands = await this.#processes();
+    // Only commands count as earlier ancestors, because all of them descend from the agent.
+    const earlier = new Set<number>();
+    for (const { id } of commands) if (await this.#isEarlier(id)) earlier.add(id);
+    return commands.filter(({ id, ancestors }) => ![id, ...ancestors].some((one) => earlier.has(one))).map(({ id }) => id);
   }
 }
