@@ -66,8 +66,12 @@ export interface ProcessSnapshot {
 
 /** Notes which processes exist. With `/proc`, it reads no file of another process, so it stays cheap on a busy machine. */
 export async function processSnapshot(): Promise<ProcessSnapshot> {
+  if (!HAS_PROC) {
+    const rows = await listByPs();
+    // The current time would not do, because `ps` may use another time zone than this process.
+    return { ids: new Set(rows.map(({ id }) => id)), time: Math.max(...rows.map(({ startTime }) => startTime || 0)) };
+  }
   const ids = new Set(await processIds());
-  if (!HAS_PROC) return { ids, time: Date.now() };
   // LXC reports the uptime of the container, although start times count from that of the machine. The second clock stops during sleep.
   const byOwnStart = Number(statFields(readProc("self/stat"))[START_TIME]) / TICKS_PER_SECOND + process.uptime();
   const seconds = Math.max(Number.parseFloat(readProc("uptime")) || 0, byOwnStart);
@@ -77,7 +81,7 @@ export async function processSnapshot(): Promise<ProcessSnapshot> {
 
 /** Whether an ID belongs to a process of a snapshot, and no later process has taken it. */
 export async function isInSnapshot({ ids, time }: ProcessSnapshot, id: number): Promise<boolean> {
-  return ids.has(id) && ((await processRow(id))?.startTime ?? 0) <= time;
+  return ids.has(id) && ((await processRow(id))?.startTime || 0) <= time;
 }
 
 /** Returns all processes. Concurrent callers share a read, because all sessions ask at once when a port opens. */
