@@ -244,6 +244,14 @@ export function bytesIn(text: string, ...names: string[]): number {
   return names.reduce((sum, name) => sum + (numberAfter(text, `${name}:`) ?? 0), 0) * 1024;
 }
 
+/** Counts the TCP sockets in the network of a process that listen, or whose connection is opening or closing. NaN if that is unknown. */
+export function unconnectedSockets(pid: number): number {
+  const counters = ["snmp", "sockstat", "sockstat6"].map((name) => readProc(`${pid}/net/${name}`)).join("");
+  const [names = [], values = []] = (counters.match(/^Tcp: .*/gm) ?? []).map((line) => line.split(" "));
+  const inUse = [...counters.matchAll(/^TCP6?: inuse (\d+)/gm)].reduce((sum, [, count]) => sum + Number(count), 0);
+  return inUse - Number(values[names.indexOf("CurrEstab")]);
+}
+
 /** Returns the open files of a process that no folder lists. */
 export function unlinkedFiles(path: string): Stats[] {
   return listProc(`${path}/fd`, MAX_DESCRIPTORS)

@@ -5,7 +5,7 @@ import { memberWithout, stub } from "../../core/request/testing/access-checks.ts
 import { PortWatcher } from "./port-watcher.ts";
 
 /** A writer and a reader have joined all sessions but `unwatched`, which only the reader has. */
-function watched(sessions: Record<string, number[]>) {
+function watched(sessions: Record<string, number[]>, countSockets = () => Number.NaN) {
   const ports = new Map(Object.entries(sessions));
   const told: string[] = [];
   const asked: string[] = [];
@@ -30,7 +30,11 @@ function watched(sessions: Record<string, number[]>) {
     },
   };
   const participants = (id: string) => (id === "unwatched" ? others : [subscriber("writer", memberWithout()), ...others]);
-  return { ports, told, asked, watcher: new PortWatcher(stub(hosts), stub({ participants })) };
+  const askedWithin = async (ms: number) => {
+    await vi.advanceTimersByTimeAsync(ms);
+    return asked.splice(0).sort();
+  };
+  return { ports, told, askedWithin, watcher: new PortWatcher(stub(hosts), stub({ participants }), countSockets) };
 }
 
 test("only those who may write in a session learn its lowest ports, in order and once for each change", async () => {
@@ -48,11 +52,7 @@ test("only those who may write in a session learn its lowest ports, in order and
 
 test("each second the ports of watched sessions are read, also once more after their hosts have ended", async () => {
   vi.useFakeTimers();
-  const { ports, told, asked, watcher } = watched({});
-  const askedWithin = async (ms: number) => {
-    await vi.advanceTimersByTimeAsync(ms);
-    return asked.splice(0).sort();
-  };
+  const { ports, told, askedWithin, watcher } = watched({});
   watcher.start();
   expect(await askedWithin(1000)).toEqual([]);
   ports.set("machine", [1]).set("sandbox", [2]).set("unwatched", [3]);
@@ -65,4 +65,26 @@ test("each second the ports of watched sessions are read, also once more after t
   watcher.stop();
   watcher.start();
   expect([vi.getTimerCount(), await askedWithin(5000)]).toEqual([0, []]);
+});
+
+test("ports on the machine's network are read when its count of sockets changes or is unknown, on request, and every 15 s", async () => {
+  vi.useFakeTimers();
+  let counts = [1];
+  const { askedWithin, watcher } = watched({ machine: [1] }, () => (counts.length > 1 ? counts.shift() : counts[0]) ?? 0);
+  const readsWithin = async (ms: number) => (await askedWithin(ms)).length;
+  watcher.start();
+  expect([await readsWithin(1000), await readsWithin(14_000), await readsWithin(1000)]).toEqual([1, 0, 1]);
+  counts = [2];
+  expect([await readsWithin(1000), await readsWithin(3000)]).toEqual([1, 0]);
+  // A port is open only during the first read.
+  counts = [3, 4, 3];
+  expect(await readsWithin(4000)).toBe(2);
+  // The request may have seen such a port too.
+  await watcher.refresh("machine");
+  expect(await readsWithin(3000)).toBe(2);
+  for (const unknown of [0, Number.NaN]) {
+    counts = [unknown];
+    expect(await readsWithin(3000)).toBe(3);
+  }
+  watcher.stop();
 });

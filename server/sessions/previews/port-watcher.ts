@@ -1,6 +1,7 @@
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { serializePortsUpdated } from "../../../generated/gateway/serializers.ts";
 import { textFrame } from "../../../packages/event-log/text-frame.ts";
+import { unconnectedSockets } from "../../agents/process/process-table.ts";
 import type { AgentHosts } from "../hosting/agent-hosts.ts";
 import type { Broadcaster, Subscriber } from "../log/broadcaster.ts";
 
@@ -8,6 +9,8 @@ import type { Broadcaster, Subscriber } from "../log/broadcaster.ts";
 const MIN_PAUSE_MS = 1_000;
 const MAX_PAUSE_MS = 3_000;
 const PAUSE_FACTOR = 5;
+/** Time in ms after which ports are read although the count of sockets is the same, because one can close as another opens. */
+const MAX_AGE_MS = 15_000;
 
 /** Reports the listening ports of the sessions that somebody has joined. */
 export class PortWatcher {
@@ -15,10 +18,19 @@ export class PortWatcher {
   readonly #broadcaster: Broadcaster;
   /** The last ports of the sessions that have any. */
   readonly #known = new Map<string, readonly number[]>();
+  readonly #countSockets: () => number;
+  /** The machine's count of sockets, the time at which it was noted, and the sessions whose ports a round has read since. */
+  #counted = { count: Number.NaN, time: 0, sessionIds: new Set<string>() };
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
 
-  constructor(hosts: Pick<AgentHosts, "sessionIds" | "portsOf" | "isUnisolated">, broadcaster: Broadcaster) {
+  /** @param countSockets returns a number that changes when a port of the machine opens or closes; 0 or NaN if it is unknown */
+  constructor(
+    hosts: Pick<AgentHosts, "sessionIds" | "portsOf" | "isUnisolated">,
+    broadcaster: Broadcaster,
+    countSockets = () => unconnectedSockets(process.pid),
+  ) {
+    this.#countSockets = countSockets;
     this.#hosts = hosts;
     this.#broadcaster = broadcaster;
   }
@@ -34,6 +46,7 @@ export class PortWatcher {
 
   /** Returns the current ports of a session, and reports them if they have changed. Never rejects. */
   async refresh(sessionId: string): Promise<number[]> {
+    this.#counted.sessionIds.delete(sessionId);
     const ports = [...new Set(await this.#hosts.portsOf(sessionId))].sort((a, b) => a - b).slice(0, LIMITS.sessionPorts);
     if (this.#isStopped || ports.join() === (this.#known.get(sessionId) ?? []).join()) return ports;
     if (ports.length === 0) this.#known.delete(sessionId);
@@ -53,9 +66,20 @@ export class PortWatcher {
     const due = [...new Set([...hosted, ...this.#known.keys()])].filter((id) => !hosted.has(id) || this.#watchersOf(id).length > 0);
     // Sessions on the machine's network share one read of its sockets. Each sandbox reads its own, so these take turns.
     const { machine = [], sandbox = [] } = Object.groupBy(due, (id) => (this.#hosts.isUnisolated(id) ? "machine" : "sandbox"));
-    await Promise.all(machine.map((sessionId) => this.refresh(sessionId)));
+    if (machine.length > 0) await this.#refreshOnMachine(machine);
     for (const sessionId of sandbox) if (!this.#isStopped) await this.refresh(sessionId);
     this.start(Math.min(MAX_PAUSE_MS, Math.max(MIN_PAUSE_MS, PAUSE_FACTOR * (performance.now() - began))));
+  }
+
+  /** Skips the sessions whose ports were read at the present count of sockets. The kernel takes milliseconds to list them, however few. */
+  async #refreshOnMachine(sessionIds: readonly string[]): Promise<void> {
+    const [count, time] = [this.#countSockets(), performance.now()];
+    if (count !== this.#counted.count || time - this.#counted.time >= MAX_AGE_MS) this.#counted = { count, time, sessionIds: new Set() };
+    const due = sessionIds.filter((id) => !this.#counted.sessionIds.has(id));
+    if (due.length === 0) return;
+    await Promise.all(due.map((id) => this.refresh(id)));
+    // The gateway itself listens, so 0 comes from a system that only imitates the counters.
+    if (count > 0 && count === this.#countSockets()) for (const id of due) this.#counted.sessionIds.add(id);
   }
 
   #watchersOf(sessionId: string): Subscriber[] {

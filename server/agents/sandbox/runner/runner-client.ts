@@ -6,7 +6,7 @@ import { waitAtMost } from "../../../../packages/async/timeout.ts";
 import type { Connection, SocketTable } from "../../../../packages/network/tcp-sockets.ts";
 import { OwnPorts } from "../../process/own-ports.ts";
 import type { Command, ExitStatus, RunningProcess } from "../../process/process-group.ts";
-import { readProc } from "../../process/process-table.ts";
+import { unconnectedSockets } from "../../process/process-table.ts";
 import type { SandboxProcess } from "../../process/sandbox.ts";
 import type { Parser, RunnerConnection } from "./runner-connection.ts";
 import { parseEnds, parseExitStatus, parseInodes, parsePort, parseProcesses, parseProcessId, parseSocketTable } from "./runner-replies.ts";
@@ -187,14 +187,6 @@ export class RunnerClient {
     const stream = connection.request(`/${name}`, body);
     return connection.response(stream).then(() => connection.reply(stream, parse));
   }
-}
-
-/** Counts the TCP sockets in the network of a process that listen, or whose connection is opening or closing. NaN if that is unknown. */
-function unconnectedSockets(pid: number): number {
-  const counters = ["snmp", "sockstat", "sockstat6"].map((name) => readProc(`${pid}/net/${name}`)).join("");
-  const [names = [], values = []] = (counters.match(/^Tcp: .*/gm) ?? []).map((line) => line.split(" "));
-  const inUse = [...counters.matchAll(/^TCP6?: inuse (\d+)/gm)].reduce((sum, [, count]) => sum + Number(count), 0);
-  return inUse - Number(values[names.indexOf("CurrEstab")]);
 }
 
 /**
