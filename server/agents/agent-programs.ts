@@ -21,6 +21,8 @@ export interface Program {
   readonly userFolder?: string;
   /** Path of `command` in `node_modules`, if only an install script would link it. `BUILD` stands for a name like `linux-x64`. */
   readonly file?: string;
+  /** Whether `command` imports so many modules that the gateway compiles them when it installs the package. */
+  readonly hasManyModules?: boolean;
   readonly args?: readonly string[];
   readonly authMethod?: string;
   /** Names of the keys that it can use, the usual one first. One is enough. */
@@ -38,6 +40,7 @@ export const PROGRAMS: readonly Program[] = [
     command: "claude-agent-acp",
     vendorCommand: "claude",
     adapter: { variable: "CLAUDE_CODE_EXECUTABLE", minVersion: "2.1.328" },
+    hasManyModules: true,
     credentials: ["ANTHROPIC_API_KEY", "CLAUDE_CODE_OAUTH_TOKEN"],
     variables: ["ANTHROPIC_AUTH_TOKEN", "CLAUDE_CODE_EXECUTABLE"],
   },

@@ -1,4 +1,6 @@
-import { mkdir, readdir, writeFile } from "node:fs/promises";
+import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pino } from "pino";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -73,6 +75,19 @@ test("pi is installed with its adapter, which receives its path, also through np
   expect((await start()).environment).toEqual({ PI_ACP_PI_COMMAND: path });
   expect(await calls()).toEqual([`pi-acp@${pi.version} ${pi.vendorPackage}`]);
   expect((await start({}, "command")).program).toEqual(["npx", "-y", `--package=${pi.vendorPackage}`, "--package=pi-acp", "pi-acp"]);
+});
+
+test("Claude Code's adapter is compiled without being run, and starts from that cache, which its commands do not inherit", async () => {
+  const claude = PROGRAMS.find(({ id }) => id === "claude-code") as Program;
+  const { start, bin } = await stage(commandLineOf(claude, null));
+  const mark = join(bin, "ran");
+  const code = `import fs from "node:fs"; fs.writeFileSync(${JSON.stringify(mark)}, process.env.NODE_COMPILE_CACHE ?? "unset");`;
+  await writeFile(join(bin, "agent.js"), code);
+  const [command = "", ...args] = (await start()).program ?? [];
+  expect(existsSync(mark)).toBe(false);
+  const { stderr } = spawnSync(command, args, { env: { NODE_DEBUG_NATIVE: "COMPILE_CACHE" }, encoding: "utf8" });
+  expect(stderr).toMatch(/agent\.js was accepted/);
+  expect(await readFile(mark, "utf8")).toBe("unset");
 });
 
 test("a failed or incomplete installation says why and leaves nothing, and the next start tries again", async () => {

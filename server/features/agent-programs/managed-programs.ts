@@ -250,6 +250,10 @@ export class ManagedPrograms {
         const install = (path: string) => installPackage(specs, path, signal, downloaded, folder.isAdapterOnly);
         // If this fails, for example offline, the user's own program is tried again.
         if (!folder.has(version)) await folder.add(version, install).finally(() => rm(folder.failureFile, { force: true }));
+        // The cache is keyed by the final paths. Without it, the program merely starts later.
+        await folder
+          .compile(version, signal)
+          .catch((error: unknown) => logger.warn({ programId: id, error }, "compiling a program failed"));
         if (isChosen) await gateways.queue("programs").run(id, () => folder.choose(version, files));
         Object.assign(view, { state: "complete", message: `Installed ${title}.` });
         logger.info({ programId: id, version }, "agent program installed");

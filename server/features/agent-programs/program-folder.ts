@@ -2,7 +2,10 @@ import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readlink, rename, stat, utimes } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import { untilAborted } from "../../../packages/async/timeout.ts";
 import type { Program } from "../../agents/agent-programs.ts";
+import { startBySpawner } from "../../agents/sandbox/runner/spawner.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { syncDisk } from "../../core/util/durable-files.ts";
@@ -28,7 +31,12 @@ export function buildFor(platform: string, arch: string, isMusl: boolean): strin
   return `${platform}-${arch}${arch === "x64" ? "-baseline" : ""}${platform === "linux" && isMusl ? "-musl" : ""}`;
 }
 
-/** The installed versions of a program. A version appears by one rename and never changes, so gateways share them without a lock. */
+/** Returns the URL of a module with the given code. Pure. */
+function moduleUrl(code: string): string {
+  return `data:text/javascript,${encodeURIComponent(code)}`;
+}
+
+/** The installed versions of a program. A version appears by one rename and its code never changes, so gateways share them without a lock. */
 export class ProgramFolder {
   readonly program: Program;
   /** Absolute path of the folder with the versions for this kind of machine. */
@@ -85,10 +93,22 @@ export class ProgramFolder {
   async use(version: string, now: number): Promise<string[]> {
     const folder = join(this.versions, version);
     await utimes(folder, new Date(now), new Date(now));
-    const command = this.#commandIn(folder);
-    const file = resolve(dirname(command), await readlink(command).catch(() => command));
+    const { file, nodeOptions } = await this.#programIn(folder);
     // A version manager could select the Node.js of the workspace, which may be too old.
-    return /\.[cm]?js$/.test(file) ? [process.execPath, file] : [file];
+    return nodeOptions === undefined ? [file] : [process.execPath, ...nodeOptions, file];
+  }
+
+  /** Fills the compile cache of an installed adapter, which sandboxes can only read. Runs none of the adapter's code. */
+  async compile(version: string, signal: AbortSignal): Promise<void> {
+    const folder = join(this.versions, version);
+    const { file, nodeOptions = [] } = await this.#programIn(folder);
+    if (nodeOptions.length === 0) return;
+    // Node.js compiles all imports before it runs the first, and writes the cache when it exits.
+    const code = [moduleUrl("process.exit()"), pathToFileURL(file).href].map((url) => `import ${JSON.stringify(url)};`).join("");
+    const args = [...nodeOptions, "--input-type=module", "--eval", code];
+    const node = await startBySpawner({ command: process.execPath, args, cwd: folder, env: {}, shell: false });
+    for (const output of [node.stdout, node.stderr]) output.resume();
+    await untilAborted(node.ended, signal).finally(() => node.kill());
   }
 
   /** Returns the variable by which an adapter finds the program of its `vendorPackage`; none for other packages. */
@@ -138,6 +158,16 @@ export class ProgramFolder {
   async #remove(version: string): Promise<void> {
     const path = join(this.versions, version);
     if (existsSync(path)) await this.inTemporaryFolder((folder) => rename(path, join(folder, "removed")).catch(nullIfAbsent));
+  }
+
+  /** Returns the file of a version's command, and the options of Node.js if that runs it. */
+  async #programIn(folder: string): Promise<{ file: string; nodeOptions?: string[] }> {
+    const command = this.#commandIn(folder);
+    const file = resolve(dirname(command), await readlink(command).catch(() => command));
+    if (!/\.[cm]?js$/.test(file)) return { file };
+    // The agent's commands would inherit `NODE_COMPILE_CACHE`.
+    const enable = `process.getBuiltinModule("module").enableCompileCache(${JSON.stringify(join(folder, "compile-cache"))})`;
+    return { file, nodeOptions: this.program.hasManyModules ? [`--import=${moduleUrl(enable)}`] : [] };
   }
 
   #commandIn(folder: string): string {

@@ -36,7 +36,7 @@ async function stage({ devMode = true, isSandboxed = false } = {}) {
       { session: { agentType: "claude" }, signal: new AbortController().signal } as StartingSession,
       inSandbox ? { ...NO_LAUNCH_SETTINGS, isolation: stub({ launcher: { kind: "bubblewrap" } }) } : NO_LAUNCH_SETTINGS,
     );
-    return { hasBinary: existsSync(join(String(program?.[1]), "../binary")), environment, failureFile };
+    return { hasBinary: existsSync(join(String(program?.at(-1)), "../binary")), environment, failureFile };
   };
   const installed = async () => (await programs.list()).find(({ id }) => id === CLAUDE.id)?.installedVersion;
   const own = { hasBinary: false, environment: { CLAUDE_CODE_EXECUTABLE: path }, failureFile: expect.any(String) };
