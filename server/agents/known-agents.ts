@@ -60,6 +60,16 @@ export interface KnownAgent {
   readonly sessionMeta?: Readonly<Record<string, unknown>>;
   /** Fields of the notification with which it reports a retry after its key was rejected. Set if it would retry for minutes. */
   readonly keyRetryNotification?: object;
+  /** Set if it starts a program for each prompt to check its sign-in, although a key in its environment cannot change. */
+  readonly signInCheck?: {
+    readonly keyVariable: string;
+    /** Fields of the notification with which it reports that it uses this key. */
+    readonly keyNotification: object;
+    /** Method of `authenticate` that ends the checks. Without further fields, it changes only the account that the agent reports. */
+    readonly methodId: string;
+    /** Oldest version for which that is known. */
+    readonly since: string;
+  };
   /** Fields of the notification after which its text is an error message, although it ends the turn normally. */
   readonly failureNotification?: object;
   /** Prefix of the last message of a prompt that has failed, although it ends the turn normally. */
@@ -258,6 +268,13 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
       },
     },
     keyRetryNotification: { method: "_claude/sdkMessage", params: { message: { subtype: "api_retry", error_status: 401 } } },
+    signInCheck: {
+      keyVariable: "ANTHROPIC_API_KEY",
+      keyNotification: { method: "_auth/status_update", params: { authStatus: { kind: "api_key", detail: "ANTHROPIC_API_KEY" } } },
+      // With a base URL, it would also turn off `apiKeyHelper`, and replace the key and the user's headers.
+      methodId: "gateway",
+      since: "0.117.1",
+    },
     withoutTools: {
       env: { CLAUDE_CODE_DISABLE_AUTO_MEMORY: "1", CLAUDE_CODE_MAX_RETRIES: "1" },
       sessionMeta: {

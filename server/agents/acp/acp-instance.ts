@@ -207,8 +207,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
       isPersonal: context.launchSettings.isPersonal,
       needsKey: context.launchSettings.needsKey,
       sandbox: context.sandbox,
-      sharedHomeEnvironment:
-        context.launchSettings.home === undefined || context.launchSettings.home.mountsGatewayHome ? ofAgent : undefined,
+      environment: ofAgent,
+      sharesHome: context.launchSettings.home === undefined || context.launchSettings.home.mountsGatewayHome === true,
     });
     const [connection, authentication] = [this.#connection, this.#authentication];
     this.#prompts = new AgentPrompts({

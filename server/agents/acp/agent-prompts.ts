@@ -1,6 +1,6 @@
 import { type ClientConnection, type ContentBlock, methods, type PromptResponse } from "@agentclientprotocol/sdk";
 import { safeMessage } from "../../core/security/error-message.ts";
-import { fieldsOf, isRecord } from "../../core/util/objects.ts";
+import { fieldsOf, hasFields, isRecord } from "../../core/util/objects.ts";
 import type { KnownAgent } from "../known-agents.ts";
 import { AgentError } from "../runtime/agent-runtime.ts";
 import { blamesCredits } from "../runtime/blames-credits.ts";
@@ -261,10 +261,4 @@ export class PromptFailure {
     const { text } = update["content"];
     if (this.#reason !== null && typeof text === "string") this.#reason = (this.#reason + text).slice(0, MAX_FAILURE_REASON_UNITS);
   }
-}
-
-/** Whether a value has all fields of a pattern, at any depth. */
-export function hasFields(value: unknown, pattern: unknown): boolean {
-  if (!isRecord(pattern)) return value === pattern;
-  return isRecord(value) && Object.entries(pattern).every(([name, field]) => hasFields(value[name], field));
 }

@@ -1,6 +1,5 @@
-import { fieldsOf } from "../../core/util/objects.ts";
+import { fieldsOf, hasFields } from "../../core/util/objects.ts";
 import type { KnownAgent } from "../known-agents.ts";
-import { hasFields } from "./agent-prompts.ts";
 
 const MODEL_OUTPUT: readonly unknown[] = ["agent_message_chunk", "agent_thought_chunk"];
 const ENDED: readonly unknown[] = ["completed", "failed"];

@@ -48,3 +48,9 @@ export function textAt(data: unknown, path: string): string {
   if (typeof value === "string") return value;
   return value === undefined || value === null ? "" : JSON.stringify(value);
 }
+
+/** Whether a value has all fields of a pattern, at any depth. */
+export function hasFields(value: unknown, pattern: unknown): boolean {
+  if (!isRecord(pattern)) return value === pattern;
+  return isRecord(value) && Object.entries(pattern).every(([name, field]) => hasFields(value[name], field));
+}

@@ -60,7 +60,11 @@ export class AgentSetup {
 
   /** See `KnownAgent.readsGuidanceAtOnceSince`. */
   get readsGuidanceAtOnce(): boolean {
-    const oldest = this.#known?.readsGuidanceAtOnceSince;
+    return this.isAtLeast(this.#known?.readsGuidanceAtOnceSince);
+  }
+
+  /** Whether the agent has announced this version or a newer one. */
+  isAtLeast(oldest: string | undefined): boolean {
     return oldest !== undefined && this.#version !== undefined && this.#version.localeCompare(oldest, "en", { numeric: true }) >= 0;
   }
 

@@ -8,12 +8,14 @@ import { Authentication, keyRemedy, readAccountReport } from "./authentication.t
 
 const ENTRY: AcpAgent = { runtime: "acp", command: "agent", credentials: ["MY_KEY"] };
 
-function authenticationOf(name: string, entry = ENTRY, sharedHomeEnvironment?: Record<string, string>) {
+function authenticationOf(name: string, entry = ENTRY, sharedHomeEnvironment?: Record<string, string>, version = "0.117.1") {
   const requests: unknown[] = [];
   const agent = { request: async (_: string, params: unknown) => void requests.push(params) } as unknown as ClientContext;
-  const setup = { known: knownAgentNamed(name), accountChanged: () => undefined };
-  const authentication = new Authentication({ agent, entry, setup, sharedHomeEnvironment });
-  return { authentication, requests };
+  const accounts: unknown[] = [];
+  const isAtLeast = (oldest = "") => version >= oldest;
+  const setup = { known: knownAgentNamed(name), accountChanged: (account: unknown) => void accounts.push(account), isAtLeast };
+  const [environment, sharesHome] = [sharedHomeEnvironment ?? {}, sharedHomeEnvironment !== undefined];
+  return { authentication: new Authentication({ agent, entry, setup, environment, sharesHome }), requests, accounts };
 }
 
 test.each([
@@ -32,6 +34,27 @@ test("the sign-in of an agent's own terminal is not suggested as authMethod", ()
   expect(authentication.keyError().message).toBe(
     "The agent's provider rejects its key. Check the credential MY_KEY, or sign in with the agent's own program.",
   );
+});
+
+const CLAUDE_KEY = { ANTHROPIC_API_KEY: "made-up" };
+const KEY_STATUS = { kind: "api_key", label: "Key", detail: "ANTHROPIC_API_KEY" };
+const statusUpdate = (authStatus: object) => ({ method: "_auth/status_update", params: { authStatus } });
+
+test("Claude Code stops checking its sign-in once it reports the key of its environment, which stays its account", () => {
+  const { authentication, requests, accounts } = authenticationOf("claude", ENTRY, CLAUDE_KEY);
+  for (const status of [KEY_STATUS, { kind: "gateway", label: "Gateway" }]) authentication.notified(statusUpdate(status));
+  expect([requests, accounts]).toEqual([[{ methodId: "gateway" }], [{ signedIn: true, method: "Key" }]]);
+});
+
+test.each([
+  ["a subscription", { kind: "account" }, CLAUDE_KEY, undefined],
+  ["apiKeyHelper", { ...KEY_STATUS, detail: "API key helper" }, CLAUDE_KEY, undefined],
+  ["a key in its settings", KEY_STATUS, {}, undefined],
+  ["an older adapter", KEY_STATUS, CLAUDE_KEY, "0.116.0"],
+])("Claude Code keeps checking its sign-in with %s", (_, status, environment, version) => {
+  const { authentication, requests, accounts } = authenticationOf("claude", ENTRY, environment, version);
+  for (const each of [status, { kind: "none" }]) authentication.notified(statusUpdate(each));
+  expect([requests, accounts.at(-1)]).toEqual([[], { signedIn: false }]);
 });
 
 test("other errors stay unchanged", async () => {

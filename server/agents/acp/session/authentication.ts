@@ -1,7 +1,7 @@
 import { type AuthenticateRequest, type ClientContext, methods, RequestError } from "@agentclientprotocol/sdk";
 import type { AcpAgent, AgentAccount } from "../../../../generated/gateway/types.ts";
 import { safeMessage, truncate } from "../../../core/security/error-message.ts";
-import { type Fields, fieldsOf, isRecord, objectsIn, textField } from "../../../core/util/objects.ts";
+import { type Fields, fieldsOf, hasFields, isRecord, objectsIn, textField } from "../../../core/util/objects.ts";
 import { announcesSignIn } from "../../known-agents.ts";
 import type { Environment } from "../../process/process-environment.ts";
 import { type Sandbox, withFreshSignIn } from "../../process/sandbox.ts";
@@ -29,9 +29,11 @@ export interface AuthenticationOptions extends Pick<KeyProblem, "isPersonal" | "
   readonly agent: ClientContext;
   readonly entry: AcpAgent;
   readonly sandbox?: Sandbox;
-  /** The agent's variables, unless it has a private home. Its sign-in is then that of the gateway's user, and must not change. */
-  readonly sharedHomeEnvironment?: Readonly<Environment> | undefined;
-  readonly setup: Pick<AgentSetup, "known" | "accountChanged">;
+  /** The agent's variables. */
+  readonly environment: Readonly<Environment>;
+  /** Whether the agent has no private home. Its sign-in is then that of the gateway's user, and must not change. */
+  readonly sharesHome: boolean;
+  readonly setup: Pick<AgentSetup, "known" | "accountChanged" | "isAtLeast">;
 }
 
 /** Authenticates with an agent that requires it, tracks its sign-in state, and explains failures that its key causes. */
@@ -46,6 +48,8 @@ export class Authentication {
   #isExternal = false;
   /** Whether the agent has authenticated and has completed no prompt since. Authenticating again would then change nothing. */
   #isFresh = false;
+  /** Whether the agent was told to end its `signInCheck`. Its later reports do not describe its key. */
+  #hasEndedChecks = false;
 
   constructor(options: AuthenticationOptions) {
     this.#options = options;
@@ -64,10 +68,11 @@ export class Authentication {
   /** Handles a notification of the agent. */
   notified(notification: { method: string; params: unknown }): void {
     const report = readAccountReport(notification);
-    if (report === null) return;
+    if (report === null || this.#hasEndedChecks) return;
     this.#isSignedOut = report.account?.signedIn === false;
     this.#isExternal = report.isExternal ?? this.#isExternal;
     this.#options.setup.accountChanged(report.account);
+    this.#endChecks(notification);
   }
 
   /** Handles a line of the agent's output that is not a message. */
@@ -141,10 +146,21 @@ export class Authentication {
     return new KeyError({ code: "AGENT_UNAVAILABLE", message, pause: { reason: "signIn" } }, { isSafe: true });
   }
 
+  /** Ends the agent's `signInCheck` if a notification shows that it uses the key of its environment. */
+  #endChecks(notification: { method: string; params: unknown }): void {
+    const { agent, environment, setup } = this.#options;
+    const check = setup.known?.signInCheck;
+    if (!check || !environment[check.keyVariable] || !setup.isAtLeast(check.since) || !hasFields(notification, check.keyNotification))
+      return;
+    this.#hasEndedChecks = true;
+    // After a failure, the agent merely continues to check.
+    agent.request(methods.agent.authenticate, { methodId: check.methodId }).catch(() => undefined);
+  }
+
   async #request(methodId: string): Promise<AuthenticateRequest> {
-    const { setup, sharedHomeEnvironment: env } = this.#options;
-    const wouldStoreKey = env !== undefined && methodId === "api-key" && setup.known?.programs.includes("codex") === true;
-    return (wouldStoreKey ? await codexKeyRequest(env) : undefined) ?? { methodId };
+    const { setup, environment, sharesHome } = this.#options;
+    const wouldStoreKey = sharesHome && methodId === "api-key" && setup.known?.programs.includes("codex") === true;
+    return (wouldStoreKey ? await codexKeyRequest(environment) : undefined) ?? { methodId };
   }
 
   /** The configured method, if the agent offers it and it needs no person. */
