@@ -8,6 +8,7 @@ import type { AcpAgent } from "../../../generated/gateway/types.ts";
 import { commandLineOf, PROGRAMS, type Program } from "../../agents/agent-programs.ts";
 import { AgentCatalogue } from "../../agents/catalogue.ts";
 import { NO_LAUNCH_SETTINGS } from "../../agents/runtime/agent-runtime.ts";
+import { SANDBOX_USER } from "../../agents/sandbox/mounts/system-files.ts";
 import { stub } from "../../core/request/testing/access-checks.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
 import { ALONE } from "../../core/util/gateways.ts";
@@ -88,6 +89,9 @@ test("Claude Code's adapter is compiled without being run, and starts from that 
   const { stderr } = spawnSync(command, args, { env: { NODE_DEBUG_NATIVE: "COMPILE_CACHE" }, encoding: "utf8" });
   expect(stderr).toMatch(/agent\.js was accepted/);
   expect(await readFile(mark, "utf8")).toBe("unset");
+  const cache = join(String(args.at(-1)), "../../compile-cache");
+  const ofSandbox = (await readdir(cache)).find((name) => name.endsWith(`-${SANDBOX_USER}`));
+  expect(await readdir(join(cache, String(ofSandbox)))).not.toEqual([]);
 });
 
 test("a failed or incomplete installation says why and leaves nothing, and the next start tries again", async () => {

@@ -1,10 +1,11 @@
 import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
-import { mkdir, readlink, rename, stat, utimes } from "node:fs/promises";
+import { mkdir, readdir, readlink, rename, stat, symlink, utimes } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { untilAborted } from "../../../packages/async/timeout.ts";
 import type { Program } from "../../agents/agent-programs.ts";
+import { SANDBOX_USER } from "../../agents/sandbox/mounts/system-files.ts";
 import { startBySpawner } from "../../agents/sandbox/runner/spawner.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
@@ -17,6 +18,7 @@ import { ON_DISK, type SmallFiles } from "../../core/util/small-files.ts";
 const UNUSED_MS = 7 * 86_400_000;
 /** Age at which a temporary folder belongs to a gateway that was killed, in ms. */
 const ABANDONED_MS = 3_600_000;
+const COMPILE_CACHE = "compile-cache";
 const TEMPORARY = "temporary-";
 /** File of Alpine Linux, the usual system with musl. Others can have musl's loader beside glibc. */
 const MUSL_MARKER = "/etc/alpine-release";
@@ -109,6 +111,12 @@ export class ProgramFolder {
     const node = await startBySpawner({ command: process.execPath, args, cwd: folder, env: {}, shell: false });
     for (const output of [node.stdout, node.stderr]) output.resume();
     await untilAborted(node.ended, signal).finally(() => node.kill());
+    // Node.js ends the name of the cache's subfolder with the user's ID, and sandboxes have their own.
+    const cache = join(folder, COMPILE_CACHE);
+    for (const name of await readdir(cache)) {
+      const ofSandbox = join(cache, name.replace(/-\d+$/, `-${SANDBOX_USER}`));
+      if (!existsSync(ofSandbox)) await symlink(name, ofSandbox);
+    }
   }
 
   /** Returns the variable by which an adapter finds the program of its `vendorPackage`; none for other packages. */
@@ -166,7 +174,7 @@ export class ProgramFolder {
     const file = resolve(dirname(command), await readlink(command).catch(() => command));
     if (!/\.[cm]?js$/.test(file)) return { file };
     // The agent's commands would inherit `NODE_COMPILE_CACHE`.
-    const enable = `process.getBuiltinModule("module").enableCompileCache(${JSON.stringify(join(folder, "compile-cache"))})`;
+    const enable = `process.getBuiltinModule("module").enableCompileCache(${JSON.stringify(join(folder, COMPILE_CACHE))})`;
     return { file, nodeOptions: this.program.hasManyModules ? [`--import=${moduleUrl(enable)}`] : [] };
   }
 
