@@ -9,9 +9,9 @@ import { whenNotHeld } from "./work-guard.ts";
 export const SYNC_EACH_COMMIT = "PRAGMA synchronous = FULL; PRAGMA fullfsync = ON";
 
 /** Replaces a file atomically, or creates it. Only its owner can read it. The text is on the disk when the promise resolves. */
-export async function replaceFile(path: string, text: string): Promise<void> {
+export async function replaceFile(path: string, text: string, temporary = `${path}.new`): Promise<void> {
   await whenNotHeld();
-  const file = await open(`${path}.new`, "w", 0o600);
+  const file = await open(temporary, "w", 0o600);
   try {
     await file.writeFile(text);
     await file.sync();
@@ -19,7 +19,7 @@ export async function replaceFile(path: string, text: string): Promise<void> {
     await file.close();
   }
   await whenNotHeld();
-  await rename(`${path}.new`, path);
+  await rename(temporary, path);
 }
 
 /**

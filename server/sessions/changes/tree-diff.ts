@@ -5,7 +5,7 @@ import type { ChangedFile, ChangeTotals } from "../../../generated/gateway/types
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { EMPTY_TREE } from "../git/checkpoint.ts";
 import { configVariables, decodePath, expectSuccess, type Git, splitBytes } from "../git/git.ts";
-import { objectOutput } from "../git/git-cache.ts";
+import { objectOutput, rawDifference } from "../git/git-cache.ts";
 
 /** A file in a tree. */
 export interface TreeFile {
@@ -38,7 +38,7 @@ const FINGERPRINT_LENGTH = 22;
 /** Returns the paths that differ between two trees, without reading their content. A rename is a deletion and a creation. */
 export async function changedPaths(git: Git, from: string, to: string): Promise<TreeChange[]> {
   if (from === to) return [];
-  const fields = splitBytes(await objectOutput(git, [...DIFF_TREE, "-z", "--raw", "--no-renames", from, to], [from, to]), "\0");
+  const fields = splitBytes(await rawDifference(git, from, to), "\0");
   const changes: TreeChange[] = [];
   for (let at = 0; at + 1 < fields.length; at += 2) {
     const bytes = fields[at + 1] as Buffer;

@@ -14,6 +14,7 @@ import { foldersAbove } from "../../files/workspace/workspace-path.ts";
 import type { TakenCheckpoint } from "./checkpoint.ts";
 import { STORED_LFS_CONTENT } from "./checkpoint-store.ts";
 import { Git, splitBytes } from "./git.ts";
+import { rawDifference } from "./git-cache.ts";
 import { contentPath, copyVerified } from "./lfs-content.ts";
 import { streamObjects } from "./read-objects.ts";
 
@@ -54,17 +55,9 @@ export class CheckpointFiles implements CheckpointSource {
   async differences(before: string, after: string): Promise<Map<string, TreeDifference>> {
     const differences = new Map<string, TreeDifference>();
     if (before === after) return differences;
-    // The threshold is low, so that a small file which was moved and then edited is recognized.
-    const output = await this.#git.bytes([
-      "diff-tree",
-      "-r",
-      "-z",
-      "--raw",
-      "--find-copies=10%",
-      "--ignore-submodules=none",
-      before,
-      after,
-    ]);
+    const plain = await rawDifference(this.#git, before, after);
+    // Only a new file can be moved or copied. The threshold is low, so that a small file which was moved and then edited is recognized.
+    const output = plain.includes(" A\0") ? await rawDifference(this.#git, before, after, "--find-copies=10%") : plain;
     const fields = splitBytes(output, "\0").values();
     const set = (path: Buffer | undefined, difference: TreeDifference) => {
       if (path !== undefined && isUtf8(path)) differences.set(path.toString(), difference);
@@ -150,11 +143,11 @@ export class CheckpointFiles implements CheckpointSource {
   }
 
   get #git(): Git {
-    return Git.outside(this.#store, { GIT_DIR: this.#store, GIT_LITERAL_PATHSPECS: "1" });
+    return Git.outside(this.#store, { GIT_DIR: this.#store });
   }
 
   async *#entries(args: readonly string[]): AsyncGenerator<{ path: string; mode: string; object: string; size: number }> {
-    for (const entry of splitBytes(await this.#git.bytes(["ls-tree", "-r", "-z", ...args]), "\0")) {
+    for (const entry of splitBytes(await this.#git.bytes(["--literal-pathspecs", "ls-tree", "-r", "-z", ...args]), "\0")) {
       await yieldIfBusy();
       const tab = entry.indexOf("\t");
       const [mode = "", , object = "", size] = entry.toString("latin1", 0, tab).split(/ +/);

@@ -2,10 +2,13 @@ import { realpathSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { untilAborted } from "../../../packages/async/timeout.ts";
 import { replaceFile } from "../../core/util/durable-files.ts";
 import { namesIn, readIfExists } from "../../core/util/files.ts";
+import { readInside } from "../../files/workspace/workspace-path.ts";
 import { type Checkpoint, decodeCheckpoint, OBJECT_ID } from "./checkpoint.ts";
-import { expectSuccess, Git, splitRecords } from "./git.ts";
+import { expectSuccess, Git, GitError, joinRecords, returnGitError, splitBytes, splitRecords } from "./git.ts";
+import { rawDifference } from "./git-cache.ts";
 import { DEFAULT_RULES, type MergeRules } from "./merge-rules.ts";
 
 /** File of a workspace that names the repository from which it borrows objects. See `alternatesLine`. */
@@ -38,6 +41,8 @@ const TOLERATED = [
 ];
 /** Number of packs at which they are combined. Each one slows down every command. */
 const MAX_PACKS = 64;
+/** Maximum size of the index of a pack that is read without git. */
+const MAX_INDEX_BYTES = 1024 * 1024;
 
 /** A bare repository with the checkpoints of a session, as `refs/checkpoints/ID`. It borrows from the mirror, if there is one. */
 export class CheckpointStore {
@@ -84,13 +89,11 @@ export class CheckpointStore {
   /** Returns the paths in which two trees differ, up to `changedPathsBytes`. Returns none if git cannot compare them. */
   async changedPaths(before: string, after: string, signal: AbortSignal): Promise<string[]> {
     if (before === after) return [];
-    let listed = Buffer.alloc(0);
-    await this.git.read(["diff-tree", "-r", "-z", "--name-only", before, after, "--"], { signal }, (output) =>
-      output.forEach((piece: Buffer) => {
-        listed = Buffer.concat([listed, piece]).subarray(0, LIMITS.changedPathsBytes);
-      }),
-    );
-    return splitRecords(listed);
+    const output = await untilAborted(rawDifference(this.git, before, after), signal).catch(returnGitError);
+    if (output instanceof GitError) return [];
+    // A header precedes each path.
+    const paths = splitBytes(output, "\0").filter((_, index) => index % 2 === 1);
+    return splitRecords(joinRecords(paths).subarray(0, LIMITS.changedPathsBytes));
   }
 
   /** Adds a pack after checking it strictly, and keeps these checkpoints durably. @throws GitError */
@@ -101,7 +104,16 @@ export class CheckpointStore {
       signal,
     });
     expectSuccess(exit, "The repository has objects that cannot be stored.");
-    await this.keep(checkpoints, signal);
+    const name = `objects/pack/pack-${exit.output.toString("latin1", "pack\t".length).trim()}.idx`;
+    const index = checkpoints.length === 0 ? null : await readInside(this.path, name, MAX_INDEX_BYTES);
+    for (const id of checkpoints) {
+      // The pack can come from a sandbox, and lack the commit. Git then checks that the store has it.
+      if (index === null || !packHas(index, id)) return this.keep(checkpoints, signal);
+      const ref = join(this.path, "refs/checkpoints", id);
+      await makeFolder(dirname(ref));
+      // Git would take a temporary file with any other ending for a ref.
+      await replaceFile(ref, `${id}\n`, `${ref}.lock`);
+    }
   }
 
   /** Makes checkpoints durable whose objects the store has. Do not call it twice at a time. @throws GitError */
@@ -136,6 +148,13 @@ export class CheckpointStore {
 export function alternatesLine(gitFolder: string, mirror: string): string {
   const isDirect = relative(realPathOf(gitFolder), realPathOf(mirror)) === relative(gitFolder, mirror);
   return `${isDirect ? relative(join(gitFolder, "objects"), join(mirror, "objects")) : resolve(mirror, "objects")}\n`;
+}
+
+/** Whether the index of a pack lists an object. The IDs follow a header that ends with their number: see gitformat-pack(5). Pure. */
+function packHas(index: Buffer, id: string): boolean {
+  const [start, idBytes] = [1032, 20];
+  const at = index.subarray(start, start + idBytes * index.readUInt32BE(start - 4)).indexOf(id, 0, "hex");
+  return at % idBytes === 0;
 }
 
 /** Creates a folder unless it exists, but not its parent. */

@@ -61,9 +61,15 @@ test("a checkpoint that builds on an earlier one equals one that reads all files
     "git checkout -q .; echo x > a; git add a; rm -r d; echo file > d",
     "echo '* text' > .gitattributes",
     "git add -A; git commit -qm all",
+    "mkdir -p x/y; echo 1 > x/y/z; ln -s a link; chmod +x a",
+    "cp -r x copy; mv a moved",
+    "rm -r copy; mv moved a",
+    `mkdir sub; (cd sub; ${FIRST}); git add sub`,
+    "cd sub; git commit -q --allow-empty -m next",
   ]) {
     sh(change);
     earlier = await read({ earlier }, place);
+    sh(`cd ../store; git fsck --strict --no-dangling; git cat-file -e refs/checkpoints/${earlier.checkpoint.id}`);
     expect(earlier.checkpoint, change).toEqual(await take());
   }
 });
@@ -220,9 +226,11 @@ test("the content of LFS pointers is stored if it has its hash, and is given to 
   const folderOf = (hash: string) => `.git/lfs/objects/${hash.slice(0, 2)}/${hash.slice(2, 4)}`;
   const content = (hash: string, text: string) => `mkdir -p ${folderOf(hash)}; printf ${text} > ${folderOf(hash)}/${hash}`;
   const pointer = (hash: string) => `printf 'version https://git-lfs.github.com/spec/v1\\noid sha256:${hash}\\nsize 4\\n' > ${hash}.bin`;
-  const script = [FIRST, content(good, "good"), content(forged, "other"), content(unused, "unused"), pointer(good), pointer(forged)];
-  const { sh, take, restore } = await repository(script.join("; "));
-  const checkpoint = await take();
+  const script = [content(good, "good"), content(forged, "other"), content(unused, "unused"), pointer(good), pointer(forged)];
+  const { sh, read, restore } = await repository(FIRST);
+  const earlier = await read({});
+  sh(script.join("; "));
+  const { checkpoint } = await read({ earlier }, { scratch: earlier.copy.scratch });
   expect(sh("ls ../store/objects/lfs")).toBe(`${good}\n`);
   sh(content(good, "kept"));
   await restore(checkpoint);

@@ -1,4 +1,4 @@
-import { expectSuccess, type Git } from "./git.ts";
+import { expectSuccess, type Git, GitError, returnGitError } from "./git.ts";
 
 export interface ObjectCopy {
   readonly from: Git;
@@ -32,8 +32,26 @@ export async function copyObjects({ from, to, revisions, tips = [], prepare, rec
   if (missing === null) return false;
   await prepare?.(missing);
   const level = isPlain && missing.length <= MAX_PLAIN_OBJECTS ? 0 : 1;
-  // Searching for new deltas would take most of the time.
-  const args = ["-c", `pack.compression=${level}`, "pack-objects", "--stdout", "--quiet", "--window=0", "--delta-base-offset"];
-  expectSuccess(await from.read(args, { input: `${missing.join("\n")}\n`, signal }, receive), "The repository is damaged.");
+  expectSuccess(await from.read(packing(level), { input: `${missing.join("\n")}\n`, signal }, receive), "The repository is damaged.");
   return true;
+}
+
+/**
+ * Copies the objects of some revisions with one command, without asking which of them the receiver has. Omits those that `from` lacks, so
+ * `receive` has to reject an incomplete pack. Returns false if git fails on either side.
+ */
+export async function sendObjects({
+  from,
+  revisions,
+  receive,
+  signal,
+}: Pick<ObjectCopy, "from" | "revisions" | "receive" | "signal">): Promise<boolean> {
+  const args = [...packing(1), "--revs", "--missing=allow-any", "--no-use-bitmap-index"];
+  const exit = await from.read(args, { input: `${revisions.join("\n")}\n`, signal }, receive).catch(returnGitError);
+  return !(exit instanceof GitError) && exit.exitCode === 0;
+}
+
+/** Returns the command that writes a pack. Searching for new deltas would take most of its time. */
+function packing(level: number): string[] {
+  return ["-c", `pack.compression=${level}`, "pack-objects", "--stdout", "--quiet", "--window=0", "--delta-base-offset"];
 }

@@ -34,3 +34,8 @@ export async function cachedOutput(git: Git, args: readonly string[], files: rea
 export function objectOutput(git: Git, args: readonly string[], objects: readonly string[], input?: string): Promise<Buffer> {
   return cachedOutput(git, args, objects.every((name) => OBJECT_ID.test(name)) ? [] : null, input);
 }
+
+/** Returns the output of `git diff-tree -z --raw` for two trees. Checkpoints, file versions and reviews share it. */
+export function rawDifference(git: Git, from: string, to: string, renames = "--no-renames"): Promise<Buffer> {
+  return objectOutput(git, ["diff-tree", "-r", "-z", "--raw", renames, "--ignore-submodules=none", from, to, "--"], [from, to]);
+}

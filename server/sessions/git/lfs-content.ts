@@ -16,6 +16,10 @@ const CONTENT = ".git/lfs/objects";
 const MAX_POINTER_BYTES = 1024;
 const POINTER = /^version https:\/\/git-lfs\.github\.com\/spec\/v1\n(?:ext-.*\n)*oid sha256:([0-9a-f]{64})(?:\n|$)/;
 
+export async function hasLfsContent(workspace: string): Promise<boolean> {
+  return (await statWorkspaceEntry(workspace, CONTENT)) !== null;
+}
+
 /** Copies the content of the LFS pointers among some objects of a workspace to its store. @throws GitError if it is too large */
 export async function storeLfsContent(
   git: Git,
@@ -24,7 +28,7 @@ export async function storeLfsContent(
   objects: readonly string[],
   signal: AbortSignal,
 ): Promise<void> {
-  if ((await statWorkspaceEntry(workspace, CONTENT)) === null) return;
+  if (!(await hasLfsContent(workspace))) return;
   const targetOf = (hash: string) => join(store.path, STORED_LFS_CONTENT, hash);
   const hashes = [...(await pointersAmong(git, objects, signal))].filter((hash) => !existsSync(targetOf(hash)));
   let bytes = 0;

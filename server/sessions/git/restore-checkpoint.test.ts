@@ -1,8 +1,9 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { EMPTY_TREE } from "./checkpoint.ts";
+import { Git } from "./git.ts";
 import { FIRST, repository } from "./testing/test-repository.ts";
 
 test("a file that changes within the second of the index is noticed, and so is one that is only touched", async () => {
@@ -44,6 +45,24 @@ test("a repository that lacks an object, or borrows from another one, gets no ch
   sh("echo ../../../other > .git/objects/info/alternates");
   await expect(take()).rejects.toThrow("borrows objects");
   expect(await store.git.text(["for-each-ref"])).toBe("");
+});
+
+test("edits are stored with one command on each side, and completely even if the store has lost what they build on", async () => {
+  const { sh, read, store } = await repository(FIRST);
+  const first = await read({});
+  const place = { scratch: first.copy.scratch };
+  const commands = vi.spyOn(Git.prototype, "read");
+  onTestFinished(() => commands.mockRestore());
+  sh("echo 2 > a");
+  const second = await read({ earlier: first }, place);
+  const names = commands.mock.calls.map(([args]) => args.find((arg) => /^[a-z][a-z-]+$/.test(arg)));
+  expect(names.slice(names.lastIndexOf("write-tree") + 1)).toEqual(["pack-objects", "index-pack"]);
+  // The commit, the root and the file.
+  expect(sh("git show-index < $(ls -S ../store/objects/pack/*.idx | tail -1) | wc -l").trim()).toBe("3");
+  sh("echo 3 > a; rm -f ../store/objects/pack/* ../store/refs/checkpoints/*");
+  const { checkpoint } = await read({ earlier: second }, place);
+  expect(await store.read(checkpoint.id)).toEqual(checkpoint);
+  sh("git -C ../store fsck --strict");
 });
 
 test("a damaged repository is set aside with its branches, and is put back if a new one does not help", async () => {
@@ -112,6 +131,7 @@ test("a store takes commits with harmless flaws, but no incomplete pack, and los
   const flawed = commitWith(checkpoint.tree);
   await store.receive(packOf(flawed), []);
   await expect(store.receive(packOf(commitWith("1".repeat(40))), [])).rejects.toThrow("cannot be stored");
+  await expect(store.receive(packOf(flawed), ["1".repeat(40)])).rejects.toThrow("nonexistent object");
   const loose = () => sh("ls ../store/refs/checkpoints || true");
   sh("cd ../store; for n in $(seq 61); do : > objects/pack/$n.pack; done; touch packed-refs.lock");
   await store.compact(signal);

@@ -1,5 +1,6 @@
 import { join, posix } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { untilAborted } from "../../../packages/async/timeout.ts";
 import { pathText, toBytePath } from "../../core/util/byte-path.ts";
 import { namesIn } from "../../core/util/files.ts";
 import { foldCase } from "../../files/workspace/spellings.ts";
@@ -9,6 +10,7 @@ import { type Checkpoint, encodeCheckpoint, OBJECT_ID, type ReadPaths } from "./
 import type { CheckpointStore } from "./checkpoint-store.ts";
 import { type Drivers, NO_DRIVERS, runsFilter } from "./drivers.ts";
 import { type Git, GitError } from "./git.ts";
+import { rawDifference } from "./git-cache.ts";
 import { compareFiles, currentCopy, type IndexCopy, type IndexRequest, objectId, writeObject } from "./index-copy.ts";
 import { mergingCommits } from "./merge-state.ts";
 import { readHead } from "./read-head.ts";
@@ -141,7 +143,7 @@ async function uncommittedEntries(
   { index, tree }: Checkpoint,
   signal: AbortSignal,
 ): Promise<Map<string, string>> {
-  const listed = (await git.bytes(["diff-tree", "-r", "-z", index, tree, "--"], { signal })).toString("latin1");
+  const listed = (await untilAborted(rawDifference(git, index, tree), signal)).toString("latin1");
   const changes = listed.matchAll(/:\d+ (\d+) \w+ (\w+) \w\0([^\0]+)\0/gy);
   return new Map([...changes].map(([, mode, id, path = ""]) => [path, `${mode} ${id}`]));
 }

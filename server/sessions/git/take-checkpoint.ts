@@ -3,11 +3,11 @@ import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/wo
 import { nullIfOutside, readInside } from "../../files/workspace/workspace-path.ts";
 import { type Checkpoint, encodeCheckpoint } from "./checkpoint.ts";
 import { ALTERNATES, alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
-import { copyObjects } from "./copy-objects.ts";
+import { copyObjects, sendObjects } from "./copy-objects.ts";
 import { GitError } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
 import { currentCopy, type IndexCopy, type IndexRequest } from "./index-copy.ts";
-import { storeLfsContent } from "./lfs-content.ts";
+import { hasLfsContent, storeLfsContent } from "./lfs-content.ts";
 import { type SnapshotRequest, snapshot } from "./snapshot.ts";
 import { treeOf } from "./store-queries.ts";
 import { openWorkTree } from "./work-tree.ts";
@@ -37,6 +37,13 @@ export async function takeCheckpoint(request: CheckpointRequest): ReturnType<typ
   const { checkpoint } = taken;
   onRead();
   if (checkpoint.id === previous?.id || checkpoint.id === earlier?.checkpoint.id) return taken;
+  const receive = (pack: AsyncIterable<Uint8Array>) => store.receive(pack, [checkpoint.id], signal);
+  // A new scratch folder lacks the earlier checkpoint. Plain packs and LFS need the list of the new objects.
+  const last = earlier?.copy.scratch === place.scratch && !request.isPlain ? earlier.checkpoint : null;
+  if (last !== null && differsOnlyInFiles(last, checkpoint) && !(await hasLfsContent(place.workspace))) {
+    const revisions = [checkpoint.id, "--not", last.id, last.tree, last.index];
+    if (await sendObjects({ from: git, revisions, receive, signal })) return taken;
+  }
   // Only the store may still have the uncommitted files that were not read again.
   const options = ["--ignore-missing", ...(earlier?.stamps.size ? ["--missing=print"] : [])];
   const known = await knownCommits(store, place, previous, checkpoint, signal);
@@ -46,7 +53,7 @@ export async function takeCheckpoint(request: CheckpointRequest): ReturnType<typ
     // The workspace may have lost commits that the store has. The store itself rejects a pack that lacks something.
     revisions: [...options, checkpoint.id, "--not", ...known.flatMap((commit) => [commit, `${commit}^{tree}`])],
     prepare: (missing) => storeLfsContent(git, place.workspace, store, missing, signal),
-    receive: (pack) => store.receive(pack, [checkpoint.id], signal),
+    receive,
     isPlain: request.isPlain,
     signal,
   });
@@ -69,6 +76,11 @@ export async function storeCheckout(store: CheckpointStore, { head, branch }: Cl
   }
   await store.keep([checkpoint.id], signal);
   return checkpoint;
+}
+
+/** Whether a checkpoint adds no commits or staged files to an earlier one. The mirror may have those, and they can be many. Pure. */
+function differsOnlyInFiles(earlier: Checkpoint, { head, index, merging }: Checkpoint): boolean {
+  return head === earlier.head && index === earlier.index && merging === undefined;
 }
 
 /** Returns commits that the store has, and whose history therefore need not be listed. */
