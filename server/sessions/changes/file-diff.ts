@@ -1,4 +1,5 @@
 import { isUtf8 } from "node:buffer";
+import { LRUCache } from "lru-cache";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DiffHunk, FileDiff } from "../../../generated/gateway/types.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
@@ -7,12 +8,15 @@ import { pauseIfLarge, yieldIfBusy } from "../../core/util/time-slice.ts";
 import { normalizePath } from "../../files/workspace/workspace-path.ts";
 import { decodeLines, type Git, GitError } from "../git/git.ts";
 import { streamObjects } from "../git/read-objects.ts";
-import { IGNORE_WHITESPACE, SUBMODULE, type TreeChange, type TreeFile } from "./tree-diff.ts";
+import { IGNORE_WHITESPACE, knownPatch, SUBMODULE, type TreeChange, type TreeFile } from "./tree-diff.ts";
 
 /** Git treats a file as binary if it has a NUL among this many first bytes. */
 export const SNIFFED_BYTES = 8000;
 const PIECE_BYTES = 64 * 1024;
 const LINE_FEED = 0x0a;
+/** Limits on the changes whose versions are read together. */
+const MAX_BATCH_FILES = 30;
+const MAX_BATCH_BYTES = 1024 * 1024;
 const HUNK_HEADER = /^@@ -(\d+)(?:,(\d+))? \+(\d+)(?:,(\d+))? @@/;
 
 /** Content of a version of a file. Of one that is too large, only the first bytes. */
@@ -20,6 +24,9 @@ interface Version {
   readonly bytes: Buffer;
   readonly isTooLarge: boolean;
 }
+
+/** The results of `readSmallVersions`, by repository and objects. A review requests the diffs of its files at once. */
+const batches = new LRUCache<string, Promise<Map<string, Version>>>({ max: 4, ttl: 10_000, ttlAutopurge: true });
 
 /** The paths of a file after and before a change. They differ if it was renamed. */
 export interface DiffPaths {
@@ -43,12 +50,19 @@ export async function pathDiff(
   if (newer === undefined || older === undefined) {
     throw new GatewayError("FILE_NOT_FOUND", "No file with this path differs between the two trees.");
   }
-  return fileDiff(git, older.before, newer.after, ignoreWhitespace);
+  const known = changes.length > MAX_BATCH_FILES ? undefined : await readSmallVersions(git, changes);
+  return fileDiff(git, older.before, newer.after, ignoreWhitespace, known);
 }
 
-/** Compares two versions of a file. Null stands for a file that does not exist. */
-export async function fileDiff(git: Git, before: TreeFile | null, after: TreeFile | null, ignoreWhitespace = false): Promise<FileDiff> {
-  const versions = await readVersions(git, [before, after]);
+/** Compares two versions of a file. Null stands for a file that does not exist. @param known versions that were already read, by ID */
+export async function fileDiff(
+  git: Git,
+  before: TreeFile | null,
+  after: TreeFile | null,
+  ignoreWhitespace = false,
+  known?: ReadonlyMap<string, Version>,
+): Promise<FileDiff> {
+  const versions = await readVersions(git, [before, after], new Map(known));
   const binary = versions.some((version) => version?.bytes.subarray(0, SNIFFED_BYTES).includes(0));
   if (versions.some((version) => version?.isTooLarge)) return { hunks: [], binary, tooLarge: true };
   if (binary) return { hunks: [], binary };
@@ -58,7 +72,9 @@ export async function fileDiff(git: Git, before: TreeFile | null, after: TreeFil
   const hunks =
     before === null || after === null || before.mode === SUBMODULE || after.mode === SUBMODULE
       ? replacement(oldContent ?? "", newContent ?? "")
-      : await parseHunks(await git.bytes(["diff", ...options, before.id, after.id]));
+      : await parseHunks(
+          (ignoreWhitespace ? null : knownPatch(git, before, after)) ?? (await git.bytes(["diff", ...options, before.id, after.id])),
+        );
   await pauseIfLarge({ length: (oldContent?.length ?? 0) + (newContent?.length ?? 0) });
   const assumedEncoding = versions.every((version) => version === null || isUtf8(version.bytes)) ? undefined : ("ISO-8859-1" as const);
   return { hunks, binary, ...omitUndefined({ assumedEncoding, oldContent, newContent }) };
@@ -73,8 +89,29 @@ function hasTooManyLines(bytes: Buffer): boolean {
   return start < bytes.length;
 }
 
-/** Reads versions with one command. Stops it within a version that is too large, and starts another one for the rest. */
-async function readVersions(git: Git, files: readonly (TreeFile | null)[], read = new Map<string, Version>()): Promise<(Version | null)[]> {
+/** Reads the versions of all changes with one command. Stops before the one that exceeds `MAX_BATCH_BYTES` in total. Never rejects. */
+function readSmallVersions(git: Git, changes: readonly TreeChange[]): Promise<ReadonlyMap<string, Version>> {
+  const ids = changes
+    .flatMap(({ before, after }) => [before, after])
+    .flatMap((file) => (file === null || file.mode === SUBMODULE ? [] : file.id));
+  const key = [git.identity, ...ids].join();
+  const known = batches.get(key);
+  if (known !== undefined) return known;
+  const read = new Map<string, Version>();
+  let bytes = 0;
+  const reading = streamObjects(git, ids, async (index, content, size) => {
+    bytes += size;
+    if (bytes > MAX_BATCH_BYTES) throw new GitError("The files are too large.");
+    read.set(ids[index] ?? "", { bytes: Buffer.concat(await Array.fromAsync(content)), isTooLarge: false });
+  });
+  // `readVersions` reads the rest, and reports a failure.
+  const batch = reading.catch(() => undefined).then(() => read);
+  batches.set(key, batch);
+  return batch;
+}
+
+/** Reads the versions that `read` lacks with one command. Stops it within a version that is too large, and starts another one for the rest. */
+async function readVersions(git: Git, files: readonly (TreeFile | null)[], read: Map<string, Version>): Promise<(Version | null)[]> {
   const ids = files.flatMap((file) => (file === null || file.mode === SUBMODULE || read.has(file.id) ? [] : file.id));
   try {
     await streamObjects(git, ids, async (index, content, size) => {

@@ -1,6 +1,7 @@
 import { createHash, type Hash } from "node:crypto";
 import { PassThrough } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import { LRUCache } from "lru-cache";
 import type { ChangedFile, ChangeTotals } from "../../../generated/gateway/types.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { EMPTY_TREE } from "../git/checkpoint.ts";
@@ -34,6 +35,11 @@ const DIFF_TREE = ["diff-tree", "-r", "--no-ext-diff", "--no-textconv", "--ignor
 export const IGNORE_WHITESPACE = "--ignore-all-space";
 /** Number of characters of a fingerprint, in Base64. */
 const FINGERPRINT_LENGTH = 22;
+/** Number of bytes at the start of a patch whose hunks are kept. */
+const KEPT_PATCH_BYTES = 256 * 1024;
+
+/** The hunks that `hashEdits` has read, by `OLD..NEW` and repository. A review requests them next. */
+const patches = new LRUCache<string, Buffer>({ max: 1000, maxSize: 4 * KEPT_PATCH_BYTES, sizeCalculation: ({ length }) => length });
 
 /** Returns the paths that differ between two trees, without reading their content. A rename is a deletion and a creation. */
 export async function changedPaths(git: Git, from: string, to: string): Promise<TreeChange[]> {
@@ -86,8 +92,12 @@ async function hashEdits(git: Git, from: string, to: string): Promise<Map<string
   let hash: Hash | undefined;
   let isInHunk = false;
   let begun = "";
+  const start: Uint8Array[] = [];
+  let bytes = 0;
   for await (const piece of streamOutput(git.with(PLAIN), args, {})) {
     await yieldIfBusy();
+    if (bytes < KEPT_PATCH_BYTES) start.push(piece);
+    bytes += piece.length;
     const lines = Buffer.from(piece).toString("latin1").split("\n");
     lines[0] = begun + lines[0];
     begun = lines.pop() ?? "";
@@ -101,7 +111,19 @@ async function hashEdits(git: Git, from: string, to: string): Promise<Map<string
       }
     }
   }
+  const kept = Buffer.concat(start);
+  // Every line of a hunk has a prefix. The last file of a part may be incomplete.
+  const files = kept.toString("latin1").split(/(?<=\n)(?=diff )/);
+  for (const file of kept.length < bytes ? files.slice(0, -1) : files) {
+    const ids = /\nindex (\w+\.\.\w+).*\n--- /.exec(file)?.[1];
+    if (ids !== undefined) patches.set(ids + git.identity, Buffer.from(file, "latin1"));
+  }
   return new Map([...hashes].map(([ids, each]) => [ids, each.digest("base64")]));
+}
+
+/** Returns the patch of two versions of a file if `fingerprintedFiles` has recently read it. */
+export function knownPatch(git: Git, before: TreeFile, after: TreeFile): Buffer | undefined {
+  return patches.get(`${before.id}..${after.id}${git.identity}`);
 }
 
 export function changeTotals(files: readonly ChangedFile[]): ChangeTotals {
