@@ -5,6 +5,7 @@ import { isDeepStrictEqual } from "node:util";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { namesIn, readIfExists } from "../../core/util/files.ts";
 import { expectSuccess, Git, GitError } from "../../sessions/git/git.ts";
+import { cachedOutput } from "../../sessions/git/git-cache.ts";
 import { mirroredRef } from "../../sessions/git/session-base.ts";
 import { type DownloadLimits, limitedDownload, percentOf } from "./download.ts";
 import { BRANCHES } from "./proxy/ref-updates.ts";
@@ -41,6 +42,8 @@ const LIST = ["for-each-ref", "--format=%(objectname) %(refname)"];
 const SETTINGS = ["gc.auto=0", "gc.pruneExpire=never", "maintenance.auto=false", "fetch.unpackLimit=1", "core.fsync=committed"];
 /** Number of packs above which they are combined. */
 const MAX_PACKS = 20;
+/** Number of files and folders in `refs` up to which checking them is cheaper than git. */
+const MAX_CHECKED_REFS = 100;
 const HEAD = /^ref: refs\/heads\/(.+)\tHEAD$/m;
 const UNREADABLE = "The repository cannot be read.";
 
@@ -112,7 +115,7 @@ export async function updateMirror(work: MirrorWork): Promise<void> {
   }
   const [listing, known] = await Promise.all([
     limitedDownload(work, null, (signal) => git.run(["ls-remote", "--symref", "--", access.url], { signal })),
-    git.text(LIST),
+    listRefs(mirror),
   ]);
   expectSuccess(listing, UNREADABLE);
   if (remote.isOwn) await followTracking(work, listing.output.toString(), known);
@@ -164,6 +167,13 @@ async function followTracking(work: MirrorWork, listing: string, known: string):
   } catch (error) {
     if (!(error instanceof GitError) || work.signal.aborted) throw error;
   }
+}
+
+/** Lists all refs of a mirror. Needs no git while their files stay the same. */
+async function listRefs(mirror: string): Promise<string> {
+  const loose = await readdir(join(mirror, "refs"), { recursive: true }).catch(() => null);
+  const files = loose && loose.length <= MAX_CHECKED_REFS ? ["packed-refs", "refs", ...loose.map((name) => `refs/${name}`)] : null;
+  return String(await cachedOutput(Git.outside(mirror), LIST, files?.map((path) => join(mirror, path)) ?? null));
 }
 
 async function combinePacks({ remote: { mirror }, signal }: Download): Promise<void> {
