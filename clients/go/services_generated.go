@@ -1094,7 +1094,7 @@ func (s *HostGrantsService) Delete(ctx context.Context, grantID string, options 
 // SessionChangesService has the endpoints of Client.SessionChanges.
 type SessionChangesService struct{ client *Client }
 
-// List lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first.
+// List lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first by default.
 //
 // `GET /api/v1/sessions/{sessionId}/changes`. Requires `session:read`.
 func (s *SessionChangesService) List(ctx context.Context, sessionID string, params SessionChangesListParams, options ...CallOption) (*ChangedFilePage, error) {

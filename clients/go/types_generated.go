@@ -6280,6 +6280,8 @@ type SessionChangesListParams struct {
 	IgnoreWhitespace *bool `query:"ignoreWhitespace"`
 	// If false, the base is used as it was last fetched, which is faster. The scopes `uncommitted` and `turn` never fetch it. Default: `true`.
 	Fetch *bool `query:"fetch"`
+	// If false, uses the newest checkpoint, and reads no working file. The base is then fetched only if the session has commits beyond it. Default: `true`.
+	TakeCheckpoint *bool `query:"takeCheckpoint"`
 }
 
 // ChangedFilePage: A page of the files that differ between two trees, sorted by path.

@@ -1293,6 +1293,8 @@ export interface SessionChangesListInput {
   ignoreWhitespace: boolean;
   /** If false, the base is used as it was last fetched, which is faster. The scopes `uncommitted` and `turn` never fetch it. */
   fetch: boolean;
+  /** If false, uses the newest checkpoint, and reads no working file. The base is then fetched only if the session has commits beyond it. */
+  takeCheckpoint: boolean;
 }
 
 export type SessionChangesListResult = { status: 200; body: ChangedFilePage };
@@ -4978,7 +4980,7 @@ export interface HostGrantsOperations<Call> {
 }
 
 export interface SessionChangesOperations<Call> {
-  /** Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first. */
+  /** Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first by default. */
   readonly list: (input: SessionChangesListInput, call: Call) => Promise<SessionChangesListResult>;
 
   /** Returns the diff of one file. If git stores it as binary data, a filter that the session runs decodes it first, as git-crypt does. */

@@ -128,7 +128,7 @@ export const HostGrantsList_query = validate_5e24f24b2cd1;
 export const HostGrantsDelete_path = validate_65315d1696b9;
 export const HostGrantsDelete_header = validate_8308e4d4dcc9;
 export const SessionChangesList_path = validate_cf5f523dbbaa;
-export const SessionChangesList_query = validate_a5d7a5d7fa71;
+export const SessionChangesList_query = validate_64a586e1bb13;
 export const SessionChangesDiff_path = validate_cf5f523dbbaa;
 export const SessionChangesDiff_query = validate_bd9a2a0a1d76;
 export const SessionChangesPatch_path = validate_cf5f523dbbaa;
@@ -579,13 +579,13 @@ const schema_2327c19aa419 = {"type":"string","enum":["tool_call","file_change"]}
 
 const schema_3f2d070864d3 = {"type":"string","enum":["pending","succeeded","failed","cancelled"]};
 
+const schema_64a586e1bb13 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"type":"integer","minimum":1,"maximum":200}]},"cursor":{"$ref":"spec://protocol/#/$defs/Cursor"},"scope":{"type":"string","enum":["branch","push","uncommitted","turn","since"],"default":"branch"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"checkpoint":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"ignoreWhitespace":{"type":"boolean","default":false},"fetch":{"type":"boolean","default":true},"takeCheckpoint":{"type":"boolean","default":true}},"required":[]};
+
 const schema_7064aa07e0e2 = {"type":"string","enum":["grant","reservation","release","spending"]};
 
 const schema_7677c359b719 = {"type":"string","enum":["newest","oldest"]};
 
 const schema_9878f4c5e6fc = {"type":"string","enum":["running","testing","ready","stopped","kept"]};
-
-const schema_a5d7a5d7fa71 = {"type":"object","properties":{"limit":{"default":50,"allOf":[{"x-numeral":"integer"},{"type":"integer","minimum":1,"maximum":200}]},"cursor":{"$ref":"spec://protocol/#/$defs/Cursor"},"scope":{"type":"string","enum":["branch","push","uncommitted","turn","since"],"default":"branch"},"turnId":{"$ref":"spec://protocol/#/$defs/TurnId"},"checkpoint":{"$ref":"spec://protocol/#/$defs/GitObjectId"},"ignoreWhitespace":{"type":"boolean","default":false},"fetch":{"type":"boolean","default":true}},"required":[]};
 
 const schema_ad85f97b2650 = {"type":"object","properties":{"format":{"type":"string","enum":["jsonl","markdown"],"default":"jsonl"}},"required":[]};
 
@@ -6252,6 +6252,324 @@ validate_6218f1872e06.errors = vErrors;
 return errors === 0;
 }
 
+function validate_64a586e1bb13(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+if(data.limit === undefined){
+data.limit = 50;
+}
+if(data.scope === undefined){
+data.scope = "branch";
+}
+if(data.ignoreWhitespace === undefined){
+data.ignoreWhitespace = false;
+}
+if(data.fetch === undefined){
+data.fetch = true;
+}
+if(data.takeCheckpoint === undefined){
+data.takeCheckpoint = true;
+}
+let data0 = data.limit;
+const _errs1 = errors;
+const _errs2 = errors;
+if(typeof data0 === "string" && !func_7fc25ab3cedf(data0, "integer")){
+validate_64a586e1bb13.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
+return false;
+}
+var valid1 = _errs2 === errors;
+if(valid1){
+const _errs3 = errors;
+if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
+let dataType0 = typeof data0;
+let coerced0 = undefined;
+if(!(coerced0 !== undefined)){
+if(dataType0 === "boolean" || data0 === null
+              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
+coerced0 = +data0;
+}
+else {
+validate_64a586e1bb13.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
+return false;
+}
+}
+if(coerced0 !== undefined){
+data0 = coerced0;
+if(data !== undefined){
+data["limit"] = coerced0;
+}
+}
+}
+if(errors === _errs3){
+if((typeof data0 == "number") && (isFinite(data0))){
+if(data0 > 200 || isNaN(data0)){
+validate_64a586e1bb13.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
+return false;
+}
+else {
+if(data0 < 1 || isNaN(data0)){
+validate_64a586e1bb13.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
+return false;
+}
+}
+}
+}
+var valid1 = _errs3 === errors;
+}
+var valid0 = _errs1 === errors;
+if(valid0){
+if(data.cursor !== undefined){
+let data1 = data.cursor;
+const _errs5 = errors;
+const _errs6 = errors;
+if(typeof data1 !== "string"){
+let dataType1 = typeof data1;
+let coerced1 = undefined;
+if(!(coerced1 !== undefined)){
+if(dataType1 == "number" || dataType1 == "boolean"){
+coerced1 = "" + data1;
+}
+else if(data1 === null){
+coerced1 = "";
+}
+else {
+validate_64a586e1bb13.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced1 !== undefined){
+data1 = coerced1;
+if(data !== undefined){
+data["cursor"] = coerced1;
+}
+}
+}
+if(errors === _errs6){
+if(typeof data1 === "string"){
+if(data1.length > 512 && func_0044e423799d(data1) > 512){
+validate_64a586e1bb13.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
+return false;
+}
+else {
+if(data1.length < 1){
+validate_64a586e1bb13.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
+return false;
+}
+}
+}
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data2 = data.scope;
+const _errs8 = errors;
+if(typeof data2 !== "string"){
+let dataType2 = typeof data2;
+let coerced2 = undefined;
+if(!(coerced2 !== undefined)){
+if(dataType2 == "number" || dataType2 == "boolean"){
+coerced2 = "" + data2;
+}
+else if(data2 === null){
+coerced2 = "";
+}
+else {
+validate_64a586e1bb13.errors = [{instancePath:instancePath+"/scope",schemaPath:"#/properties/scope/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced2 !== undefined){
+data2 = coerced2;
+if(data !== undefined){
+data["scope"] = coerced2;
+}
+}
+}
+if(!(((((data2 === "branch") || (data2 === "push")) || (data2 === "uncommitted")) || (data2 === "turn")) || (data2 === "since"))){
+validate_64a586e1bb13.errors = [{instancePath:instancePath+"/scope",schemaPath:"#/properties/scope/enum",keyword:"enum",params:{allowedValues: schema_64a586e1bb13.properties.scope.enum},message:"must be equal to one of the allowed values"}];
+return false;
+}
+var valid0 = _errs8 === errors;
+if(valid0){
+if(data.turnId !== undefined){
+let data3 = data.turnId;
+const _errs10 = errors;
+const _errs11 = errors;
+if(typeof data3 !== "string"){
+let dataType3 = typeof data3;
+let coerced3 = undefined;
+if(!(coerced3 !== undefined)){
+if(dataType3 == "number" || dataType3 == "boolean"){
+coerced3 = "" + data3;
+}
+else if(data3 === null){
+coerced3 = "";
+}
+else {
+validate_64a586e1bb13.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced3 !== undefined){
+data3 = coerced3;
+if(data !== undefined){
+data["turnId"] = coerced3;
+}
+}
+}
+if(typeof data3 === "string"){
+func_223810ecdb56(data3, data, "turnId");
+}
+if(errors === _errs11){
+if(typeof data3 === "string"){
+if(!pattern_64183f370c71.test(data3)){
+validate_64a586e1bb13.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs10 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+if(data.checkpoint !== undefined){
+let data4 = data.checkpoint;
+const _errs13 = errors;
+const _errs14 = errors;
+if(typeof data4 !== "string"){
+let dataType4 = typeof data4;
+let coerced4 = undefined;
+if(!(coerced4 !== undefined)){
+if(dataType4 == "number" || dataType4 == "boolean"){
+coerced4 = "" + data4;
+}
+else if(data4 === null){
+coerced4 = "";
+}
+else {
+validate_64a586e1bb13.errors = [{instancePath:instancePath+"/checkpoint",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+if(coerced4 !== undefined){
+data4 = coerced4;
+if(data !== undefined){
+data["checkpoint"] = coerced4;
+}
+}
+}
+if(errors === _errs14){
+if(typeof data4 === "string"){
+if(!pattern_b58c01431745.test(data4)){
+validate_64a586e1bb13.errors = [{instancePath:instancePath+"/checkpoint",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
+return false;
+}
+}
+}
+var valid0 = _errs13 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
+let data5 = data.ignoreWhitespace;
+const _errs16 = errors;
+if(typeof data5 !== "boolean"){
+let coerced5 = undefined;
+if(!(coerced5 !== undefined)){
+if(data5 === "false" || data5 === 0 || data5 === null){
+coerced5 = false;
+}
+else if(data5 === "true" || data5 === 1){
+coerced5 = true;
+}
+else {
+validate_64a586e1bb13.errors = [{instancePath:instancePath+"/ignoreWhitespace",schemaPath:"#/properties/ignoreWhitespace/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+}
+if(coerced5 !== undefined){
+data5 = coerced5;
+if(data !== undefined){
+data["ignoreWhitespace"] = coerced5;
+}
+}
+}
+var valid0 = _errs16 === errors;
+if(valid0){
+let data6 = data.fetch;
+const _errs18 = errors;
+if(typeof data6 !== "boolean"){
+let coerced6 = undefined;
+if(!(coerced6 !== undefined)){
+if(data6 === "false" || data6 === 0 || data6 === null){
+coerced6 = false;
+}
+else if(data6 === "true" || data6 === 1){
+coerced6 = true;
+}
+else {
+validate_64a586e1bb13.errors = [{instancePath:instancePath+"/fetch",schemaPath:"#/properties/fetch/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+}
+if(coerced6 !== undefined){
+data6 = coerced6;
+if(data !== undefined){
+data["fetch"] = coerced6;
+}
+}
+}
+var valid0 = _errs18 === errors;
+if(valid0){
+let data7 = data.takeCheckpoint;
+const _errs20 = errors;
+if(typeof data7 !== "boolean"){
+let coerced7 = undefined;
+if(!(coerced7 !== undefined)){
+if(data7 === "false" || data7 === 0 || data7 === null){
+coerced7 = false;
+}
+else if(data7 === "true" || data7 === 1){
+coerced7 = true;
+}
+else {
+validate_64a586e1bb13.errors = [{instancePath:instancePath+"/takeCheckpoint",schemaPath:"#/properties/takeCheckpoint/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+return false;
+}
+}
+if(coerced7 !== undefined){
+data7 = coerced7;
+if(data !== undefined){
+data["takeCheckpoint"] = coerced7;
+}
+}
+}
+var valid0 = _errs20 === errors;
+}
+}
+}
+}
+}
+}
+}
+}
+else {
+validate_64a586e1bb13.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate_64a586e1bb13.errors = vErrors;
+return errors === 0;
+}
+
 function validate_65315d1696b9(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
@@ -9009,295 +9327,6 @@ return false;
 }
 }
 validate_a5151f41cbfd.errors = vErrors;
-return errors === 0;
-}
-
-function validate_a5d7a5d7fa71(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-if(data.limit === undefined){
-data.limit = 50;
-}
-if(data.scope === undefined){
-data.scope = "branch";
-}
-if(data.ignoreWhitespace === undefined){
-data.ignoreWhitespace = false;
-}
-if(data.fetch === undefined){
-data.fetch = true;
-}
-let data0 = data.limit;
-const _errs1 = errors;
-const _errs2 = errors;
-if(typeof data0 === "string" && !func_7fc25ab3cedf(data0, "integer")){
-validate_a5d7a5d7fa71.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/0/x-numeral",keyword:"x-numeral",params:{},message:"must be "+"integer"}];
-return false;
-}
-var valid1 = _errs2 === errors;
-if(valid1){
-const _errs3 = errors;
-if(!(((typeof data0 == "number") && (!(data0 % 1) && !isNaN(data0))) && (isFinite(data0)))){
-let dataType0 = typeof data0;
-let coerced0 = undefined;
-if(!(coerced0 !== undefined)){
-if(dataType0 === "boolean" || data0 === null
-              || (dataType0 === "string" && data0 && data0 == +data0 && !(data0 % 1))){
-coerced0 = +data0;
-}
-else {
-validate_a5d7a5d7fa71.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/type",keyword:"type",params:{type: "integer"},message:"must be integer"}];
-return false;
-}
-}
-if(coerced0 !== undefined){
-data0 = coerced0;
-if(data !== undefined){
-data["limit"] = coerced0;
-}
-}
-}
-if(errors === _errs3){
-if((typeof data0 == "number") && (isFinite(data0))){
-if(data0 > 200 || isNaN(data0)){
-validate_a5d7a5d7fa71.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/maximum",keyword:"maximum",params:{comparison: "<=", limit: 200},message:"must be <= 200"}];
-return false;
-}
-else {
-if(data0 < 1 || isNaN(data0)){
-validate_a5d7a5d7fa71.errors = [{instancePath:instancePath+"/limit",schemaPath:"#/properties/limit/allOf/1/minimum",keyword:"minimum",params:{comparison: ">=", limit: 1},message:"must be >= 1"}];
-return false;
-}
-}
-}
-}
-var valid1 = _errs3 === errors;
-}
-var valid0 = _errs1 === errors;
-if(valid0){
-if(data.cursor !== undefined){
-let data1 = data.cursor;
-const _errs5 = errors;
-const _errs6 = errors;
-if(typeof data1 !== "string"){
-let dataType1 = typeof data1;
-let coerced1 = undefined;
-if(!(coerced1 !== undefined)){
-if(dataType1 == "number" || dataType1 == "boolean"){
-coerced1 = "" + data1;
-}
-else if(data1 === null){
-coerced1 = "";
-}
-else {
-validate_a5d7a5d7fa71.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced1 !== undefined){
-data1 = coerced1;
-if(data !== undefined){
-data["cursor"] = coerced1;
-}
-}
-}
-if(errors === _errs6){
-if(typeof data1 === "string"){
-if(data1.length > 512 && func_0044e423799d(data1) > 512){
-validate_a5d7a5d7fa71.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/maxLength",keyword:"maxLength",params:{},message:"must NOT have more than 512 characters"}];
-return false;
-}
-else {
-if(data1.length < 1){
-validate_a5d7a5d7fa71.errors = [{instancePath:instancePath+"/cursor",schemaPath:"spec://protocol/#/$defs/Cursor/minLength",keyword:"minLength",params:{},message:"must NOT have fewer than 1 characters"}];
-return false;
-}
-}
-}
-}
-var valid0 = _errs5 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data2 = data.scope;
-const _errs8 = errors;
-if(typeof data2 !== "string"){
-let dataType2 = typeof data2;
-let coerced2 = undefined;
-if(!(coerced2 !== undefined)){
-if(dataType2 == "number" || dataType2 == "boolean"){
-coerced2 = "" + data2;
-}
-else if(data2 === null){
-coerced2 = "";
-}
-else {
-validate_a5d7a5d7fa71.errors = [{instancePath:instancePath+"/scope",schemaPath:"#/properties/scope/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced2 !== undefined){
-data2 = coerced2;
-if(data !== undefined){
-data["scope"] = coerced2;
-}
-}
-}
-if(!(((((data2 === "branch") || (data2 === "push")) || (data2 === "uncommitted")) || (data2 === "turn")) || (data2 === "since"))){
-validate_a5d7a5d7fa71.errors = [{instancePath:instancePath+"/scope",schemaPath:"#/properties/scope/enum",keyword:"enum",params:{allowedValues: schema_a5d7a5d7fa71.properties.scope.enum},message:"must be equal to one of the allowed values"}];
-return false;
-}
-var valid0 = _errs8 === errors;
-if(valid0){
-if(data.turnId !== undefined){
-let data3 = data.turnId;
-const _errs10 = errors;
-const _errs11 = errors;
-if(typeof data3 !== "string"){
-let dataType3 = typeof data3;
-let coerced3 = undefined;
-if(!(coerced3 !== undefined)){
-if(dataType3 == "number" || dataType3 == "boolean"){
-coerced3 = "" + data3;
-}
-else if(data3 === null){
-coerced3 = "";
-}
-else {
-validate_a5d7a5d7fa71.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced3 !== undefined){
-data3 = coerced3;
-if(data !== undefined){
-data["turnId"] = coerced3;
-}
-}
-}
-if(typeof data3 === "string"){
-func_223810ecdb56(data3, data, "turnId");
-}
-if(errors === _errs11){
-if(typeof data3 === "string"){
-if(!pattern_64183f370c71.test(data3)){
-validate_a5d7a5d7fa71.errors = [{instancePath:instancePath+"/turnId",schemaPath:"spec://protocol/#/$defs/TurnId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"},message:"must match pattern \""+"^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$"+"\""}];
-return false;
-}
-}
-}
-var valid0 = _errs10 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.checkpoint !== undefined){
-let data4 = data.checkpoint;
-const _errs13 = errors;
-const _errs14 = errors;
-if(typeof data4 !== "string"){
-let dataType4 = typeof data4;
-let coerced4 = undefined;
-if(!(coerced4 !== undefined)){
-if(dataType4 == "number" || dataType4 == "boolean"){
-coerced4 = "" + data4;
-}
-else if(data4 === null){
-coerced4 = "";
-}
-else {
-validate_a5d7a5d7fa71.errors = [{instancePath:instancePath+"/checkpoint",schemaPath:"spec://protocol/#/$defs/GitObjectId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-if(coerced4 !== undefined){
-data4 = coerced4;
-if(data !== undefined){
-data["checkpoint"] = coerced4;
-}
-}
-}
-if(errors === _errs14){
-if(typeof data4 === "string"){
-if(!pattern_b58c01431745.test(data4)){
-validate_a5d7a5d7fa71.errors = [{instancePath:instancePath+"/checkpoint",schemaPath:"spec://protocol/#/$defs/GitObjectId/pattern",keyword:"pattern",params:{pattern: "^[0-9a-f]{40}$"},message:"must match pattern \""+"^[0-9a-f]{40}$"+"\""}];
-return false;
-}
-}
-}
-var valid0 = _errs13 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-let data5 = data.ignoreWhitespace;
-const _errs16 = errors;
-if(typeof data5 !== "boolean"){
-let coerced5 = undefined;
-if(!(coerced5 !== undefined)){
-if(data5 === "false" || data5 === 0 || data5 === null){
-coerced5 = false;
-}
-else if(data5 === "true" || data5 === 1){
-coerced5 = true;
-}
-else {
-validate_a5d7a5d7fa71.errors = [{instancePath:instancePath+"/ignoreWhitespace",schemaPath:"#/properties/ignoreWhitespace/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-}
-if(coerced5 !== undefined){
-data5 = coerced5;
-if(data !== undefined){
-data["ignoreWhitespace"] = coerced5;
-}
-}
-}
-var valid0 = _errs16 === errors;
-if(valid0){
-let data6 = data.fetch;
-const _errs18 = errors;
-if(typeof data6 !== "boolean"){
-let coerced6 = undefined;
-if(!(coerced6 !== undefined)){
-if(data6 === "false" || data6 === 0 || data6 === null){
-coerced6 = false;
-}
-else if(data6 === "true" || data6 === 1){
-coerced6 = true;
-}
-else {
-validate_a5d7a5d7fa71.errors = [{instancePath:instancePath+"/fetch",schemaPath:"#/properties/fetch/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
-return false;
-}
-}
-if(coerced6 !== undefined){
-data6 = coerced6;
-if(data !== undefined){
-data["fetch"] = coerced6;
-}
-}
-}
-var valid0 = _errs18 === errors;
-}
-}
-}
-}
-}
-}
-}
-else {
-validate_a5d7a5d7fa71.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate_a5d7a5d7fa71.errors = vErrors;
 return errors === 0;
 }
 

@@ -80,7 +80,7 @@ export const REQUEST_SHAPES: Readonly<Record<string, Shape>> = {
   "SessionHostGrants.delete": {"fields":{"query":{"fields":{}},"body":{"fields":{}}}},
   "HostGrants.list": {"fields":{"query":{"fields":{"limit":{},"cursor":{}}},"body":{"fields":{}}}},
   "HostGrants.delete": {"fields":{"query":{"fields":{}},"body":{"fields":{}}}},
-  "SessionChanges.list": {"fields":{"query":{"fields":{"limit":{},"cursor":{},"scope":{},"turnId":{},"checkpoint":{},"ignoreWhitespace":{},"fetch":{}}},"body":{"fields":{}}}},
+  "SessionChanges.list": {"fields":{"query":{"fields":{"limit":{},"cursor":{},"scope":{},"turnId":{},"checkpoint":{},"ignoreWhitespace":{},"fetch":{},"takeCheckpoint":{}}},"body":{"fields":{}}}},
   "SessionChanges.diff": {"fields":{"query":{"fields":{"from":{},"to":{},"path":{},"oldPath":{},"ignoreWhitespace":{}}},"body":{"fields":{}}}},
   "SessionChanges.patch": {"fields":{"query":{"fields":{"from":{},"to":{},"ignoreWhitespace":{}}},"body":{"fields":{}}}},
   "SessionCommits.create": {"fields":{"query":{"fields":{}},"body":{"fields":{"message":{},"tree":{},"paths":{},"omitPersonal":{},"skipHooks":{},"skipSigning":{}}}}},

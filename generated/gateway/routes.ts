@@ -2157,7 +2157,7 @@ export const ROUTES: readonly RouteRow[] = [
     takesFiles: false,
     takesBytes: false,
     eventType: null,
-    parameters: [{ name: "sessionId", wireName: "sessionId", in: "path" }, { name: "limit", wireName: "limit", in: "query" }, { name: "cursor", wireName: "cursor", in: "query" }, { name: "scope", wireName: "scope", in: "query" }, { name: "turnId", wireName: "turnId", in: "query" }, { name: "checkpoint", wireName: "checkpoint", in: "query" }, { name: "ignoreWhitespace", wireName: "ignoreWhitespace", in: "query" }, { name: "fetch", wireName: "fetch", in: "query" }],
+    parameters: [{ name: "sessionId", wireName: "sessionId", in: "path" }, { name: "limit", wireName: "limit", in: "query" }, { name: "cursor", wireName: "cursor", in: "query" }, { name: "scope", wireName: "scope", in: "query" }, { name: "turnId", wireName: "turnId", in: "query" }, { name: "checkpoint", wireName: "checkpoint", in: "query" }, { name: "ignoreWhitespace", wireName: "ignoreWhitespace", in: "query" }, { name: "fetch", wireName: "fetch", in: "query" }, { name: "takeCheckpoint", wireName: "takeCheckpoint", in: "query" }],
     validators: { path: parameters.SessionChangesList_path, query: parameters.SessionChangesList_query },
     serializers: { 200: serializeChangedFilePage },
     handle: (operations, input, call) => operations.sessionChanges.list(input as handler.SessionChangesListInput, call),

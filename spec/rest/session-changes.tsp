@@ -258,7 +258,7 @@ model DeliveryReceipt {
 @route("/api/v1/sessions/{sessionId}/changes")
 @tag("Changes")
 interface SessionChanges {
-  /** Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first. */
+  /** Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first by default. */
   @get
   @permission(Permission.sessionRead)
   @sessionScoped
@@ -289,6 +289,9 @@ interface SessionChanges {
 
     /** If false, the base is used as it was last fetched, which is faster. The scopes `uncommitted` and `turn` never fetch it. */
     @query fetch?: boolean = true,
+
+    /** If false, uses the newest checkpoint, and reads no working file. The base is then fetched only if the session has commits beyond it. */
+    @query takeCheckpoint?: boolean = true,
   ): ChangedFilePage | Problem;
 
   /** Returns the diff of one file. If git stores it as binary data, a filter that the session runs decodes it first, as git-crypt does. */

@@ -207,3 +207,16 @@ test("the estimate of a review reads the working files, unless it is asked to us
   expect(await call("GET", "/review-estimate?takeCheckpoint=false")).toMatchObject({ changes: { files: 1 } });
   expect(await call("GET", "/review-estimate")).toMatchObject({ changes: { files: 2 } });
 });
+
+test("changes that take no checkpoint have the newest one, and fetch the base only for a session with commits", async () => {
+  const folder = await createRepository();
+  const { changes, paths, turn, work } = await startReview(folder);
+  await turn("echo 1 > a");
+  await work("echo 2 > b");
+  await rename(folder, `${folder}-moved`);
+  for (const scope of ["branch", "uncommitted"]) expect(await paths(`scope=${scope}&takeCheckpoint=false`)).toEqual(["a"]);
+  expect(await changes("takeCheckpoint=false")).not.toHaveProperty("warning");
+  await work("git add a; git commit -qm A");
+  const fetched = { totals: { files: 2 }, warning: expect.stringContaining("may appear as changes") };
+  expect([await changes(), await changes("takeCheckpoint=false")]).toMatchObject([fetched, fetched]);
+});

@@ -81,12 +81,23 @@ export class BranchBases {
     if (base === null) return this.find(tenantId, session, await reading);
     const update = this.#update(tenantId, session.record);
     const [early, stored] = await Promise.all([this.#wait(base.mirror, update, shortWaitMs), reading]);
-    const isNeeded = early === undefined && (!existsSync(base.mirror) || (await this.#isAhead(tenantId, session, stored)));
+    const isNeeded = early === undefined && (await this.needsFetch(tenantId, session, stored));
     const failure = early === undefined ? await this.#wait(base.mirror, update, isNeeded ? LONG_WAIT_MS : 0) : early;
     const found = await this.find(tenantId, session, stored);
     if (failure === null) return found;
     const outdated = `New commits of ${baseName(session.record, base.ref)} may appear as changes.`;
     return { ...found, warning: [found.warning, outdated, failure ?? "The repository is still being fetched."].filter(Boolean).join(" ") };
+  }
+
+  /**
+   * Whether the mirror is missing, or a checkpoint has commits that its base lacks. The remote's base may have them, because the agent has
+   * merged it, or the user has merged the work. Without such commits, the merge base stays the same however far the base has advanced.
+   */
+  async needsFetch(tenantId: string, session: CheckpointedSession, stored: Stored): Promise<boolean> {
+    const { head, merging = [] } = stored.checkpoint;
+    const base = sessionBase(this.#options.layout, tenantId, session.record);
+    if (base === null) return false;
+    return !existsSync(base.mirror) || merging.length > 0 || (await this.find(tenantId, session, stored)).commit !== head;
   }
 
   /** Returns the base of a checkpoint, as the mirror is now. An unfinished merge counts as committed. */
@@ -137,15 +148,6 @@ export class BranchBases {
       void update.then(() => this.#overdue.delete(mirror));
     }
     return result;
-  }
-
-  /**
-   * Whether a checkpoint has commits that the mirror's base lacks. The remote's base may have them, because the agent has merged it, or
-   * the user has merged the work. Without such commits, the merge base stays the same however far the base has advanced.
-   */
-  async #isAhead(tenantId: string, session: CheckpointedSession, stored: Stored): Promise<boolean> {
-    const { head, merging = [] } = stored.checkpoint;
-    return merging.length > 0 || (await this.find(tenantId, session, stored)).commit !== head;
   }
 
   /** Returns the base that a fork or import has recorded, or else HEAD of the first checkpoint. */

@@ -158,12 +158,12 @@ export class ChangesOperations implements rest.SessionChangesOperations<SessionC
     });
   }
 
-  #compare({ scope, turnId, checkpoint, fetch }: rest.SessionChangesListInput, { membership, session }: SessionCall) {
+  #compare({ scope, turnId, checkpoint, fetch, takeCheckpoint }: rest.SessionChangesListInput, { membership, session }: SessionCall) {
     const { diffs } = this.#options;
-    if (turnId !== undefined) return diffs.ofTurn(membership.tenantId, session, turnId);
-    if (checkpoint !== undefined) return diffs.since(membership.tenantId, session, checkpoint, fetch);
-    if (scope === "uncommitted") return diffs.ofUncommitted(membership.tenantId, session);
-    return diffs.ofBranch(membership.tenantId, session, scope === "push" ? scope : "branch", fetch);
+    if (turnId !== undefined) return diffs.ofTurn(membership.tenantId, session, turnId, takeCheckpoint);
+    if (checkpoint !== undefined) return diffs.since(membership.tenantId, session, checkpoint, fetch, takeCheckpoint);
+    if (scope === "uncommitted") return diffs.ofUncommitted(membership.tenantId, session, takeCheckpoint);
+    return diffs.ofBranch(membership.tenantId, session, scope === "push" ? scope : "branch", fetch, takeCheckpoint);
   }
 
   /** Returns the diff of an earlier page. */

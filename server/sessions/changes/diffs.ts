@@ -49,7 +49,7 @@ export class Diffs {
   /**
    * @param scope `push` begins before the unpushed commits of a folder
    * @param mayFetch whether the mirror is updated first
-   * @param isTaken whether a checkpoint is taken even if there is one
+   * @param isTaken whether a checkpoint is taken even if there is one. If not, the mirror is updated only if the base needs it
    */
   async ofBranch(
     tenantId: string,
@@ -60,7 +60,8 @@ export class Diffs {
   ): Promise<Diff> {
     const { bases } = this.#options;
     const reading = this.current(tenantId, session, isTaken);
-    const finding = mayFetch ? bases.fetchAndFind(tenantId, session, reading) : bases.find(tenantId, session, await reading);
+    const isFetched = mayFetch && (isTaken || (await bases.needsFetch(tenantId, session, await reading)));
+    const finding = isFetched ? bases.fetchAndFind(tenantId, session, reading) : bases.find(tenantId, session, await reading);
     const { commit, tip, parts, warning } = await finding;
     const current = await reading;
     const { store } = current;
@@ -85,8 +86,8 @@ export class Diffs {
   }
 
   /** Compares the files with an earlier checkpoint, without the changes of the base in between. @throws GatewayError NOT_FOUND */
-  async since(tenantId: string, session: SessionRuntime, id: string, mayFetch: boolean): Promise<Diff> {
-    const { store, base, checkpoint, warnings } = await this.ofBranch(tenantId, session, "branch", mayFetch);
+  async since(tenantId: string, session: SessionRuntime, id: string, mayFetch: boolean, isTaken = true): Promise<Diff> {
+    const { store, base, checkpoint, warnings } = await this.ofBranch(tenantId, session, "branch", mayFetch, isTaken);
     const earlier = await store.read(id);
     if (earlier === null) throw new GatewayError("NOT_FOUND", `The session has no checkpoint ${id}.`);
     const from = await withChanges(store, earlier.tree, await this.#baseOf(tenantId, session, store, earlier), base);
@@ -100,22 +101,22 @@ export class Diffs {
     return findPersonalFiles(this.#options.history, session, diff);
   }
 
-  async ofUncommitted(tenantId: string, session: SessionRuntime): Promise<Diff> {
-    const current = await this.current(tenantId, session);
+  async ofUncommitted(tenantId: string, session: SessionRuntime, isTaken = true): Promise<Diff> {
+    const current = await this.current(tenantId, session, isTaken);
     const { store, checkpoint } = current;
     const [from, base] = await Promise.all([treeOf(store.git, checkpoint.head), this.#baseOf(tenantId, session, store, checkpoint)]);
     return { ...current, from, base, since: checkpoint.head };
   }
 
   /** @throws GatewayError NOT_FOUND */
-  async ofTurn(tenantId: string, session: SessionRuntime, turnId: string): Promise<Diff> {
+  async ofTurn(tenantId: string, session: SessionRuntime, turnId: string, isTaken = true): Promise<Diff> {
     const turn = await this.#options.history.ofTurn(session, turnId);
     if (turn === null) throw new GatewayError("NOT_FOUND", "The session has no such turn, or it has not started.");
     const unrecorded = new GatewayError("INVALID_STATE", "The turn has no checkpoint. The versions of its files show what it changed.");
     const isRunning = session.state.active?.turn.turnId === turnId;
     // Without an earlier checkpoint, only the turn that has created the repository is known to have begun with nothing.
     if (turn.before === null && !turn.isExact) throw unrecorded;
-    const current = turn.after === null ? await this.current(tenantId, session) : null;
+    const current = turn.after === null ? await this.current(tenantId, session, isTaken) : null;
     const store = current?.store ?? (await this.#options.checkpoints.storeOf(tenantId, session.record));
     const read = (id: string | null) => (id === null ? null : store.read(id));
     const [before, checkpoint] = await Promise.all([read(turn.before), current?.checkpoint ?? read(turn.after)]);

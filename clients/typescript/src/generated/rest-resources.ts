@@ -1149,6 +1149,8 @@ export interface SessionChangesListParams {
   readonly ignoreWhitespace?: boolean;
   /** If false, the base is used as it was last fetched, which is faster. The scopes `uncommitted` and `turn` never fetch it. */
   readonly fetch?: boolean;
+  /** If false, uses the newest checkpoint, and reads no working file. The base is then fetched only if the session has commits beyond it. */
+  readonly takeCheckpoint?: boolean;
 }
 
 export interface SessionChangesDiffParams {
@@ -4735,12 +4737,12 @@ export class SessionChangesRest {
   }
 
   /**
-   * Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first.
+   * Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first by default.
    *
    * Requires `session:read`. `GET /api/v1/sessions/{sessionId}/changes`.
    */
   list(input: SessionChangesListParams, options?: RequestOptions): RestPages<ChangedFilePage, ChangedFile> {
-    return this.#rest.pages<ChangedFilePage, ChangedFile>({"method":"GET","path":"/api/v1/sessions/{sessionId}/changes","body":"json","query":["limit","cursor","scope","turnId","checkpoint","ignoreWhitespace","fetch"]}, input, options);
+    return this.#rest.pages<ChangedFilePage, ChangedFile>({"method":"GET","path":"/api/v1/sessions/{sessionId}/changes","body":"json","query":["limit","cursor","scope","turnId","checkpoint","ignoreWhitespace","fetch","takeCheckpoint"]}, input, options);
   }
 
   /**

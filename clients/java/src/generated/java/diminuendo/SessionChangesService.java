@@ -12,15 +12,15 @@ public final class SessionChangesService {
   SessionChangesService(Caller caller) { this.caller = caller; }
 
   /**
-   * Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first.
+   * Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first by default.
    * <p><code>GET /api/v1/sessions/{sessionId}/changes</code>. Requires {@code session:read}.
    */
   public ChangedFilePage list(String sessionId, SessionChangesListParams params, CallOption... options) {
-    return caller.fetch(ChangedFilePage.class, new Call("GET", "/api/v1/sessions/{sessionId}/changes", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()).query("scope", params.scope()).query("turnId", params.turnId()).query("checkpoint", params.checkpoint()).query("ignoreWhitespace", params.ignoreWhitespace()).query("fetch", params.fetch()));
+    return caller.fetch(ChangedFilePage.class, new Call("GET", "/api/v1/sessions/{sessionId}/changes", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()).query("scope", params.scope()).query("turnId", params.turnId()).query("checkpoint", params.checkpoint()).query("ignoreWhitespace", params.ignoreWhitespace()).query("fetch", params.fetch()).query("takeCheckpoint", params.takeCheckpoint()));
   }
 
   /**
-   * Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first.
+   * Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first by default.
    * <p><code>GET /api/v1/sessions/{sessionId}/changes</code>. Requires {@code session:read}.
    */
   public ChangedFilePage list(String sessionId, CallOption... options) {
@@ -29,7 +29,7 @@ public final class SessionChangesService {
 
   /** Iterates over the items of all pages of <code>GET /api/v1/sessions/{sessionId}/changes</code>, and loads the pages on demand. */
   public Items<ChangedFile> listAll(String sessionId, SessionChangesListParams params, CallOption... options) {
-    return new Items<>(caller, ChangedFile.class, () -> new Call("GET", "/api/v1/sessions/{sessionId}/changes", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()).query("scope", params.scope()).query("turnId", params.turnId()).query("checkpoint", params.checkpoint()).query("ignoreWhitespace", params.ignoreWhitespace()).query("fetch", params.fetch()));
+    return new Items<>(caller, ChangedFile.class, () -> new Call("GET", "/api/v1/sessions/{sessionId}/changes", Call.Mode.PLAIN, options, 200).path("sessionId", sessionId).query("limit", params.limit()).query("cursor", params.cursor()).query("scope", params.scope()).query("turnId", params.turnId()).query("checkpoint", params.checkpoint()).query("ignoreWhitespace", params.ignoreWhitespace()).query("fetch", params.fetch()).query("takeCheckpoint", params.takeCheckpoint()));
   }
 
   /** Iterates over the items of all pages of <code>GET /api/v1/sessions/{sessionId}/changes</code>, and loads the pages on demand. */

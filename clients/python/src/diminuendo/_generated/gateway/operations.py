@@ -4437,8 +4437,9 @@ class SessionChangesOperations:
         checkpoint: Optional[GitObjectId] = None,
         ignore_whitespace: Optional[bool] = None,
         fetch: Optional[bool] = None,
+        take_checkpoint: Optional[bool] = None,
     ) -> ChangedFilePage:
-        """Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first.
+        """Lists the changed files of a session. Except for a turn that has ended, it takes a checkpoint first by default.
 
         `GET /api/v1/sessions/{sessionId}/changes`. Requires `session:read`.
 
@@ -4457,6 +4458,7 @@ class SessionChangesOperations:
         - checkpoint: The `checkpoint` of earlier changes. Required for the scope `since`, and rejected for others.
         - ignore_whitespace: If true, lines that differ only in whitespace are not counted. Their files are still listed.
         - fetch: If false, the base is used as it was last fetched, which is faster. The scopes `uncommitted` and `turn` never fetch it.
+        - take_checkpoint: If false, uses the newest checkpoint, and reads no working file. The base is then fetched only if the session has commits beyond it.
         """
         request = Request(
             "GET",
@@ -4474,6 +4476,7 @@ class SessionChangesOperations:
                     "checkpoint": checkpoint,
                     "ignoreWhitespace": ignore_whitespace,
                     "fetch": fetch,
+                    "takeCheckpoint": take_checkpoint,
                 },
             ),
         )
@@ -4491,6 +4494,7 @@ class SessionChangesOperations:
         checkpoint: Optional[GitObjectId] = None,
         ignore_whitespace: Optional[bool] = None,
         fetch: Optional[bool] = None,
+        take_checkpoint: Optional[bool] = None,
     ) -> AsyncIterator[ChangedFile]:
         """Iterates over all items of `list` and loads pages on demand. `limit` is the page size."""
         request = Request(
@@ -4508,6 +4512,7 @@ class SessionChangesOperations:
                     "checkpoint": checkpoint,
                     "ignoreWhitespace": ignore_whitespace,
                     "fetch": fetch,
+                    "takeCheckpoint": take_checkpoint,
                 },
             ),
         )

@@ -19,6 +19,7 @@ package diminuendo.model;
  * @param checkpoint The {@code checkpoint} of earlier changes. Required for the scope {@code since}, and rejected for others. Optional.
  * @param ignoreWhitespace If true, lines that differ only in whitespace are not counted. Their files are still listed. Default: {@code false}. Optional.
  * @param fetch If false, the base is used as it was last fetched, which is faster. The scopes {@code uncommitted} and {@code turn} never fetch it. Default: {@code true}. Optional.
+ * @param takeCheckpoint If false, uses the newest checkpoint, and reads no working file. The base is then fetched only if the session has commits beyond it. Default: {@code true}. Optional.
  */
 public record SessionChangesListParams(
     Long limit,
@@ -27,7 +28,8 @@ public record SessionChangesListParams(
     String turnId,
     String checkpoint,
     Boolean ignoreWhitespace,
-    Boolean fetch) {
+    Boolean fetch,
+    Boolean takeCheckpoint) {
   public static Builder builder() { return new Builder(); }
 
   public static final class Builder {
@@ -38,6 +40,7 @@ public record SessionChangesListParams(
     private String checkpoint;
     private Boolean ignoreWhitespace;
     private Boolean fetch;
+    private Boolean takeCheckpoint;
 
     private Builder() {}
 
@@ -65,7 +68,9 @@ public record SessionChangesListParams(
     public Builder ignoreWhitespace(boolean value) { this.ignoreWhitespace = value; return this; }
     /** If false, the base is used as it was last fetched, which is faster. The scopes {@code uncommitted} and {@code turn} never fetch it. Default: {@code true}. Optional. */
     public Builder fetch(boolean value) { this.fetch = value; return this; }
+    /** If false, uses the newest checkpoint, and reads no working file. The base is then fetched only if the session has commits beyond it. Default: {@code true}. Optional. */
+    public Builder takeCheckpoint(boolean value) { this.takeCheckpoint = value; return this; }
 
-    public SessionChangesListParams build() { return new SessionChangesListParams(limit, cursor, scope, turnId, checkpoint, ignoreWhitespace, fetch); }
+    public SessionChangesListParams build() { return new SessionChangesListParams(limit, cursor, scope, turnId, checkpoint, ignoreWhitespace, fetch, takeCheckpoint); }
   }
 }
