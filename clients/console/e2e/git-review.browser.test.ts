@@ -83,11 +83,22 @@ test("a task on a folder with uncommitted work ends as a reviewed commit on a br
   expect(complaints).toEqual([]);
 });
 
-test("the changes follow an edit from outside, a commit of the same files, and a base that has moved", async () => {
+test("the changes follow an edit from outside, a commit of the same files, a base that has moved, and an edit while offline", async () => {
   const folder = await createRepository();
   const gateway = await startTestGateway({ catalogue: shellAgents(), env: { REPOSITORY_ROOTS: `*=${dirname(folder)}` } });
   const { id } = await registerRepository(gateway, { kind: "folder", location: folder });
   const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/?repository=${id}`);
+  let whileOffline: (() => Promise<void>) | null = null;
+  await page.routeWebSocket(/\/ws$/, (socket) =>
+    socket.connectToServer().onMessage(async (message) => {
+      if (whileOffline === null) return socket.send(message);
+      if (!message.includes('"type":"turn_complete"')) return;
+      await whileOffline();
+      await socket.close({ code: 1012 });
+      whileOffline = null;
+    }),
+  );
+  await page.reload();
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.clock.install();
   const pending = new Set<object>();
@@ -115,5 +126,9 @@ test("the changes follow an edit from outside, a commit of the same files, and a
   // A jump of the clock would make a running request time out.
   const afterPolling = () => page.clock.fastForward(pending.size === 0 ? 30_000 : 0).then(() => changes.innerText());
   await expect.poll(afterPolling, { interval: 1000 }).toContain("1 changed file");
+
+  whileOffline = () => writeFile(join(workspace, "later.txt"), "After the turn's checkpoint\n");
+  await send("echo 1 > turn.txt");
+  await changes.getByText("3 changed files").waitFor();
   expect(complaints).toEqual([]);
 });

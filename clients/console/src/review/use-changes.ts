@@ -4,7 +4,7 @@ import type { SessionView } from "#sdk/view";
 import { branchReading } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
 import { useOtherWriters } from "../gateway/use-other-writers.ts";
-import { useReloads } from "../page/reloading.ts";
+import { recoveries, useReloads } from "../page/reloading.ts";
 import type { Loaded } from "../ui/use-loaded.ts";
 import { branchOf, lastChangeOf } from "./branch/branch-state.ts";
 
@@ -45,27 +45,34 @@ function queryOf(sessionId: string, scope: Scope): Query {
   return { sessionId, limit: PAGE, ...(scope.startsWith("turn ") ? { scope: "turn", turnId: id } : { scope: "since", checkpoint: id }) };
 }
 
-let latest: { sessionId: string; at: number; request: { fetch: boolean; isSent: boolean }; changes: Promise<ChangedFilePage> } | null =
-  null;
+/** The work that the gateway does before it compares the files. */
+interface Freshness {
+  /** Whether it fetches the base. */
+  fetch: boolean;
+  takeCheckpoint: boolean;
+}
+
+let latest: { sessionId: string; at: number; request: Freshness & { isSent: boolean }; changes: Promise<ChangedFilePage> } | null = null;
 
 /**
  * Reads the first page of the changes of a session's branch. The parts of a page that react to the same event share one request.
  *
- * @param fetch whether the base is fetched first
  * @throws GatewayError
  */
-export function readBranch(sessionId: string, fetch = false): Promise<ChangedFilePage> {
+export function readBranch(sessionId: string, { fetch = false, takeCheckpoint = true }: Partial<Freshness> = {}): Promise<ChangedFilePage> {
   if (latest?.sessionId !== sessionId || latest.request.isSent) {
-    const request = { fetch, isSent: false };
+    const request = { fetch, takeCheckpoint, isSent: false };
     const changes = new Promise((resolve) => setTimeout(resolve)).then(async () => {
       request.isSent = true;
-      const { body } = await rest.sessionChanges.list({ ...queryOf(sessionId, "branch"), fetch: request.fetch });
+      const { isSent: _, ...freshness } = request;
+      const { body } = await rest.sessionChanges.list({ ...queryOf(sessionId, "branch"), ...freshness });
       branchReading.value = { sessionId, checkpoint: body.checkpoint, files: body.totals.files };
       return body;
     });
     latest = { sessionId, at: performance.now(), request, changes };
   }
   latest.request.fetch ||= fetch;
+  latest.request.takeCheckpoint ||= takeCheckpoint;
   return latest.changes;
 }
 
@@ -87,10 +94,36 @@ async function withNextPage(query: Query, changes: ChangedFilePage, cursor: stri
   return { ...changes, items: [...changes.items, ...items], nextCursor };
 }
 
+/** Whether the newest checkpoint is the one at the end of the last turn. Pure. */
+function endsWithCheckpoint({ checkpoint, turns }: SessionView): boolean {
+  return checkpoint?.moment === "after_turn" && checkpoint.turnId === turns.at(-1)?.id;
+}
+
 /** Whether some changes have the newest checkpoint, and the last turn has not ended without one. Pure. */
-export function hasNewestCheckpoint(changes: ChangedFilePage, { checkpoint, activeTurn, turns }: SessionView): boolean {
-  const isRecorded = activeTurn !== null || (checkpoint?.moment === "after_turn" && checkpoint.turnId === turns.at(-1)?.id);
-  return isRecorded && changes.checkpoint === checkpoint?.checkpoint && changes.warning === undefined;
+export function hasNewestCheckpoint(changes: ChangedFilePage, view: SessionView): boolean {
+  const isRecorded = view.activeTurn !== null || endsWithCheckpoint(view);
+  return isRecorded && changes.checkpoint === view.checkpoint?.checkpoint && changes.warning === undefined;
+}
+
+/** The latest event outside of turns that may have changed the files. */
+interface OutsideEvent {
+  /** Whether a reading has succeeded since, without a warning. */
+  isRead: boolean;
+}
+
+/** Returns a new object after each event outside of turns. @param events those that are not in the view */
+export function useOutsideEvent(view: SessionView, events: readonly unknown[]): OutsideEvent {
+  const lastSave = useMemo(
+    () => view.files.reduce((seq, { last }) => (last.type === "file_changed" ? seq : Math.max(seq, last.seq)), 0),
+    [view.files],
+  );
+  // After a recovery, the end of the last turn can be long ago.
+  return useMemo(() => ({ isRead: false }), [...events, lastSave, lastChangeOf(view), view.rewoundTo, recoveries.value]);
+}
+
+/** Whether a reading has to take a checkpoint. One that only follows the end of a turn uses that of the turn. Pure. */
+export function needsCheckpoint(view: SessionView, outside: OutsideEvent): boolean {
+  return !outside.isRead || !endsWithCheckpoint(view);
 }
 
 /** Returns a text that changes when the running turn has edited a file, or waits for an answer. Pure. */
@@ -111,25 +144,13 @@ export function useChanges(session: Session, view: SessionView, scope: Scope, ig
   // Archiving stops the checkpoint of a review that is being read.
   const { id: sessionId, archived } = session;
   const [loaded, setLoaded] = useState<Loaded<Review>>({ value: null, problem: null });
-  const [reloads, reload] = useReloads(loaded.problem !== null);
+  const [reloads, reload] = useReloads();
   const known = useRef<Review | null>(null);
   const running = useRef<Promise<unknown>>(Promise.resolve());
   useOtherWriters(sessionId, visit !== null, reload);
   const turns = `${view.turns.length} ${view.activeTurn === null}`;
-  const moves = branchOf(sessionId).moves.value;
-  const events = [
-    visit,
-    archived,
-    scope,
-    ignoreWhitespace,
-    reloads,
-    moves,
-    view.files,
-    view.rewoundTo,
-    progressOf(view),
-    lastChangeOf(view),
-  ];
-  const cause = useMemo(() => ({ isRead: false }), events);
+  const outside = useOutsideEvent(view, [visit, archived, scope, ignoreWhitespace, reloads, branchOf(sessionId).moves.value]);
+  const cause = useMemo(() => ({ isRead: false }), [outside, view.files, progressOf(view)]);
   const moment = view.checkpoint?.turnId === view.activeTurn?.id ? view.checkpoint?.moment : undefined;
   const causes = useRef<readonly unknown[]>([]);
   // A turn reports its files between its last checkpoint and its end.
@@ -149,7 +170,9 @@ export function useChanges(session: Session, view: SessionView, scope: Scope, ig
           return show({ ...known.current, turns });
         // The first files do not wait for the server of the base.
         const fetch = known.current?.scope === scope || scope === "uncommitted" || scope.startsWith("turn ");
-        await readReview(session, { scope, ignoreWhitespace, turns }, fetch, known.current, show);
+        const takeCheckpoint = needsCheckpoint(view, outside);
+        await readReview(session, { scope, ignoreWhitespace, turns }, { fetch, takeCheckpoint }, known.current, show);
+        outside.isRead = known.current?.shown.warning === undefined;
         cause.isRead = fetch;
         if (!fetch && !isReplaced) timer = setTimeout(reload, FETCH_DELAY_MS);
       })
@@ -171,16 +194,16 @@ export function useChanges(session: Session, view: SessionView, scope: Scope, ig
 async function readReview(
   { id: sessionId, source }: Session,
   wanted: Omit<Review, "shown" | "hasUnpushed">,
-  fetch: boolean,
+  freshness: Freshness,
   known: Review | null,
   show: (review: Review) => void,
 ): Promise<void> {
   const { scope, ignoreWhitespace } = wanted;
-  const query = { ...queryOf(sessionId, scope), ignoreWhitespace, fetch };
+  const query = { ...queryOf(sessionId, scope), ignoreWhitespace, ...freshness };
   // The header's button shares the reading, and must not wait for a server.
-  const isShared = scope === "branch" && !ignoreWhitespace && (!fetch || source?.kind === "folder");
+  const isShared = scope === "branch" && !ignoreWhitespace && (!freshness.fetch || source?.kind === "folder");
   const read = known === null ? recentBranch : readBranch;
-  let shown = isShared ? await read(sessionId, fetch) : (await rest.sessionChanges.list(query)).body;
+  let shown = isShared ? await read(sessionId, freshness) : (await rest.sessionChanges.list(query)).body;
   const hasUnpushed = scope === "branch" || scope === "push" ? shown.unpushed !== undefined : known?.hasUnpushed === true;
   const earlier = known?.scope === scope ? known.shown : null;
   if (earlier?.checkpoint === shown.checkpoint && earlier.from === shown.from && known?.ignoreWhitespace === ignoreWhitespace) {

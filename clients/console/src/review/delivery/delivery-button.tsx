@@ -41,7 +41,7 @@ import {
   sendFeedback,
   stepAction,
 } from "../pull-request/steps.ts";
-import { hasNewestCheckpoint, readBranch, recentBranch } from "../use-changes.ts";
+import { hasNewestCheckpoint, needsCheckpoint, readBranch, recentBranch, useOutsideEvent } from "../use-changes.ts";
 import { DeliveryDialog, OutcomeDialog } from "./delivery-dialog.tsx";
 import { type Run, runOf } from "./delivery-run.ts";
 import { savePatch } from "./run-status.tsx";
@@ -187,8 +187,8 @@ function useWork(session: Session, view: SessionView, outcome: object | undefine
   // Updates of the pull request arrive at any time and change no file, so the button stays usable while they load.
   const workspaceEvents = view.workspaceEvents.filter(({ type }) => type !== "pull_request.updated");
   const moment = `${view.turns.length} ${lastChangeOf({ ...view, workspaceEvents })}`;
-  const events = [lastChangeOf(view), outcome, reloads, view.files, view.rewoundTo, recoveries.value, branchOf(session.id).moves.value];
-  const cause = useMemo<{ loaded?: Omit<Work, "isBehind"> }>(() => ({}), [...events, savedSetups.value]);
+  const outside = useOutsideEvent(view, [outcome, reloads, branchOf(session.id).moves.value, savedSetups.value]);
+  const cause = useMemo<{ loaded?: Omit<Work, "isBehind"> }>(() => ({}), [outside, view.files]);
   useEffect(() => {
     if (!isCloned || (!isIdle && work !== null)) return;
     const read = work === null && loading.current === null ? recentBranch : readBranch;
@@ -198,19 +198,21 @@ function useWork(session: Session, view: SessionView, outcome: object | undefine
       if (loading.current !== request) return;
       loading.current = null;
       if (loaded !== null) cause.loaded = loaded;
+      outside.isRead = loaded !== null && loaded.changes.warning === undefined;
       setWork((last) => {
         const current = loaded ?? last;
         return current && { ...current, moment };
       });
     };
     if (cause.loaded !== undefined && hasNewestCheckpoint(cause.loaded.changes, view)) return finish(cause.loaded);
-    Promise.all([read(session.id), readWays(rest, session)]).then(
+    Promise.all([read(session.id, { takeCheckpoint: needsCheckpoint(view, outside) }), readWays(rest, session)]).then(
       ([changes, ways]) => finish({ changes, ways }),
       () => finish(null),
     );
   }, [isCloned, isIdle, moment, lastChangeOf(view), reloads, isIdle && cause, recoveries.value]);
   const checkpoint = view.checkpoint?.checkpoint;
   useEffect(() => {
+    if (!isIdle && work !== null) return;
     // Reading takes a checkpoint. Only the focused page follows those of others, so that two pages do not keep each other loading.
     if (loading.current === null && checkpoint !== work?.changes.checkpoint && document.hasFocus()) reload();
   }, [checkpoint, work === null]);
