@@ -10,10 +10,10 @@ import { generateRepository, registerRepository } from "./repository.ts";
 const FILES = 100;
 
 /**
- * Returns the git commands that the gateway of a checkout starts for a first task in the console, and for a turn that changes nothing. It
- * has its own gateway, because the script that records them takes CPU time.
+ * Returns the git commands that the gateway of a checkout starts for a first task in the console, for that task as a later turn,
+ * and for a turn that changes nothing. It has its own gateway, because the script that records them takes CPU time.
  */
-export function traceGit(browser: Browser, checkout: string, task: string): Promise<Record<"first" | "unchanged", string[]>> {
+export function traceGit(browser: Browser, checkout: string, task: string): Promise<Record<"first" | "later" | "unchanged", string[]>> {
   return inTemporaryFolder(async (folder) => {
     const [origin, { PATH, commandsOf }] = [join(folder, "origin"), await recordGit(folder)];
     const env = { AGENTS_FILE: join(folder, "agents.json"), PATH };
@@ -25,7 +25,11 @@ export function traceGit(browser: Browser, checkout: string, task: string): Prom
         const user = await ConsoleUser.of(browser, gateway);
         await using _page = user.page;
         await user.open((await registerRepository(gateway.port, origin)).repositoryId);
-        return { first: await commandsOf(() => user.firstTask(task)), unchanged: await commandsOf(() => user.turn("nothing")) };
+        return {
+          first: await commandsOf(() => user.firstTask(task)),
+          unchanged: await commandsOf(() => user.turn("nothing")),
+          later: await commandsOf(() => user.turn(task)),
+        };
       },
       env,
     );
