@@ -1,5 +1,7 @@
 import { join } from "node:path";
+import { deflateSync } from "node:zlib";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
+import { writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { changedPaths, type TreeChange, type TreeFile } from "../../sessions/changes/tree-diff.ts";
 import { type IndexEntry, overlayTree } from "../../sessions/changes/trees.ts";
 import { absentPaths, type Checkpoint, encodeCheckpoint, encodeCommit } from "../../sessions/git/checkpoint.ts";
@@ -39,14 +41,14 @@ export async function combine(
     }
   }
   const entries: IndexEntry[] = [...files, ...settings];
-  if (added)
-    entries.push({ bytes: Buffer.from(added.path), after: { mode: added.mode, id: await writeObject(git, "blob", added.source) } });
+  if (added) entries.push({ bytes: Buffer.from(added.path), after: { mode: added.mode, id: await writeBlob(git, added.source) } });
   const tree = entries.length === 0 ? code.tree : await overlayTree(git, join(folder, "combined"), code.tree, entries);
   // Git LFS writes the files of HEAD.
   const head = encodeCommit(tree, code.head === null ? [] : [code.head], "Test run");
   const { checkpoint, objects } = encodeCheckpoint({ tree, index: tree, head: head.id, branch: code.branch, skipped: [], intended: [] });
   const storeCommits = async () => {
-    for (const { bytes } of [head, ...objects]) await writeObject(git, "commit", bytes.subarray(bytes.indexOf(0) + 1));
+    for (const { id, bytes } of [head, ...objects])
+      await writeWorkspaceFile(folder, `objects/${id.slice(0, 2)}/${id.slice(2)}`, deflateSync(bytes));
   };
   const skipped = new Set([...code.skipped.map(({ path }) => path), ...absentPaths(tests.skipped).filter(isTest)]);
   const notes = [
@@ -68,11 +70,11 @@ async function mergedFile(git: Git, { path, before, after }: TreeChange, command
   const [code, tests] = [texts.get(before.id), after === null ? "" : texts.get(after.id)];
   if (code === undefined || tests === undefined) return null;
   const merged = merge(code, tests, command);
-  return merged === code ? null : { mode: before.mode, id: await writeObject(git, "blob", merged) };
+  return merged === code ? null : { mode: before.mode, id: await writeBlob(git, merged) };
 }
 
-function writeObject(git: Git, type: "blob" | "commit", input: string | Buffer): Promise<string> {
-  return git.text(["-c", "core.fsync=none", "hash-object", "-w", "-t", type, "--stdin"], { input });
+function writeBlob(git: Git, input: string | Buffer): Promise<string> {
+  return git.text(["-c", "core.fsync=none", "hash-object", "-w", "--stdin"], { input });
 }
 
 function noteOn(sentence: string, paths: string[]): string[] {

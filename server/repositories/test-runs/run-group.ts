@@ -8,7 +8,7 @@ import { hasMetFullDisk } from "../../core/util/full-disk.ts";
 import { parsedJson } from "../../core/util/json.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { holdScratchFolders, scratchFolders, scratchSessionId } from "../../sessions/agent/scratch-sessions.ts";
-import { copyStore } from "../../sessions/api/forking/forked-repository.ts";
+import { shareObjects } from "../../sessions/api/forking/forked-repository.ts";
 import type { Checkpoint } from "../../sessions/git/checkpoint.ts";
 import { CheckpointStore, ONLY_CHECKPOINTS } from "../../sessions/git/checkpoint-store.ts";
 import { GitError } from "../../sessions/git/git.ts";
@@ -124,7 +124,7 @@ export class RunGroup {
       const source = await CheckpointStore.open(resolve(layout.checkpoints(sessionId)), null).catch(nullIfAbsent);
       const checkpoint = await source?.read(id);
       if (!source || !checkpoint) throw new GitError("The files of one of the compared sessions are no longer stored.");
-      await copyStore(source, store, []);
+      await shareObjects(source, store);
       this.#checkpoints.set(id, checkpoint);
       return checkpoint;
     };

@@ -170,12 +170,17 @@ function inFork<Result>({ git, tenantId, fork }: RepositoryFork, work: (git: Git
   return git.sandboxes.reuse(tenantId, fork, ({ sandbox, workspace }) => work(new Git(sandbox, workspace)));
 }
 
-/** Shares the objects of a store by hard links, which is safe because only the gateway writes stores. Copies only the named refs. */
-export async function copyStore(from: CheckpointStore, to: CheckpointStore, checkpoints: readonly string[]): Promise<void> {
+/** Shares the objects of a store by hard links, which is safe because only the gateway writes stores. */
+export async function shareObjects(from: CheckpointStore, to: CheckpointStore): Promise<void> {
+  while (!(await linkObjects(join(from.path, "objects"), join(to.path, "objects"))));
+}
+
+/** Like `shareObjects`, and copies the refs of the base and of some checkpoints. */
+async function copyStore(from: CheckpointStore, to: CheckpointStore, checkpoints: readonly string[]): Promise<void> {
   const wanted = new Set(["refs/base", ...checkpoints.map((id) => `refs/checkpoints/${id}`)]);
   // The refs come first, so that all of their objects are listed afterwards.
   const refs = (await from.git.text(["for-each-ref", "--format=%(refname) %(objectname)"])).split("\n");
-  while (!(await linkObjects(join(from.path, "objects"), join(to.path, "objects"))));
+  await shareObjects(from, to);
   const input = refs.flatMap((line) => (wanted.has(line.split(" ")[0] ?? "") ? [`update ${line}\n`] : [])).join("");
   await to.git.bytes(["update-ref", "--stdin"], { input });
 }
