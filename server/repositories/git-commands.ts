@@ -1,4 +1,5 @@
-import { mkdir, mkdtemp } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { mkdir, mkdtemp, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { LIMITS } from "../../generated/gateway/limits.ts";
@@ -8,7 +9,10 @@ import { type IndexEntry, overlayTree, withIndex } from "../sessions/changes/tre
 import type { CheckpointStore } from "../sessions/git/checkpoint-store.ts";
 import { copyObjects, type ObjectCopy } from "../sessions/git/copy-objects.ts";
 import { configVariables, Git, NO_HOOKS, splitRecords } from "../sessions/git/git.ts";
+import { objectOutput } from "../sessions/git/git-cache.ts";
 import type { GitPlace } from "../sessions/git/git-sandboxes.ts";
+import { mirroredRef } from "../sessions/git/session-base.ts";
+import { mirrorTips } from "../sessions/git/store-queries.ts";
 
 /** Settings under which git starts no program but the user's own filters, and does nothing but what it was asked for. */
 export const NO_PROGRAMS = [
@@ -44,7 +48,11 @@ export async function withEmptyRepository<Result>(folder: string, work: (git: Gi
   await removeTree(folder);
   await mkdir(folder);
   try {
-    await git.bytes(["init", "--quiet", "--bare", "--template="]);
+    for (const name of ["objects/info", "objects/pack", "refs"]) await mkdir(join(folder, name), { recursive: true });
+    await writeFile(join(folder, "HEAD"), "ref: refs/heads/none\n");
+    // As `git init` does. Attributes then match the same paths as in the user's repository.
+    const ofNames = `ignorecase = ${existsSync(join(folder, "head"))}\nprecomposeunicode = ${process.platform === "darwin"}\n`;
+    await writeFile(join(folder, "config"), `[core]\nrepositoryformatversion = 0\nbare = true\n${ofNames}`);
     return await work(git);
   } finally {
     await removeTree(folder);
@@ -56,6 +64,19 @@ export async function withTemporaryRepository<Result>(work: (git: Git, folder: s
   const parent = await mkdtemp(join(tmpdir(), "diminuendo-git-"));
   const folder = join(parent, "repository");
   return withEmptyRepository(folder, (git) => work(git, folder)).finally(() => removeTree(parent));
+}
+
+/** Returns the commit that a mirror has for a branch or tag; null if there is none. @param remote see `mirroredRef` */
+export async function mirroredBase(mirror: string, remote: string | undefined, name: string): Promise<string | null> {
+  const tips = await mirrorTips(mirror, [mirroredRef(remote, `refs/heads/${name}`), `refs/heads/${name}`, `refs/tags/${name}`]);
+  return tips.find((tip) => tip !== null) ?? null;
+}
+
+/** Reads a commit. Git runs only once for the same ID. */
+export async function readCommit(git: Git, commit: string): Promise<{ tree: string; parents: string[]; message: string }> {
+  const text = String(await objectOutput(git, ["log", "-1", "--format=%T %P%n%B", commit, "--"], [commit]));
+  const [tree = "", ...parents] = text.slice(0, text.indexOf("\n")).trim().split(" ");
+  return { tree, parents, message: text.slice(text.indexOf("\n") + 1) };
 }
 
 /** Returns the settings that `git config` lists with some options; none if it fails. */

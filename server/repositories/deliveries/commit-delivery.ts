@@ -16,13 +16,15 @@ import type { OutgoingCheck } from "../outgoing/outgoing-check.ts";
 import type { BranchNames } from "../remotes/branch-names.ts";
 import { deliverApply } from "./deliver-apply.ts";
 import { deliverBranch } from "./deliver-branch.ts";
-import { deliverMerge, type MergeTarget } from "./deliver-merge.ts";
+import { deliverMerge } from "./deliver-merge.ts";
 import type { SessionConventions } from "./git-conventions.ts";
 import { type Staging, withStaging } from "./staging.ts";
 
 /** The folder that gets the work of a session. */
-export interface Destination extends Pick<MergeTarget, "branch"> {
+export interface Destination {
   readonly folder: string;
+  /** The branch that a landing merges into. The commit is then known to be the session's. */
+  readonly base?: string | undefined;
   /** Author of a merge commit. */
   readonly author: Author;
   /** Null unless the folder is that of the gateway's own user. */
@@ -62,21 +64,22 @@ export class CommitDelivery {
   async deliver(request: NewDelivery, destination: Destination, call: SessionCall): Promise<DeliveryReceipt> {
     const { how = "branch", replaces, expectedBase } = request;
     let { commit } = request;
-    const { folder, author, conventions } = destination;
+    const { folder, base, author, conventions } = destination;
     const { session } = call;
     const { tenantId, userId } = call.membership;
     const store = await this.#checkpoints.storeOf(tenantId, session.record);
-    if (!(await isSessionCommit(store, commit))) {
+    if (base === undefined && !(await isSessionCommit(store, commit))) {
       if ((await store.read(commit)) === null) throw new GatewayError("NOT_FOUND", `The session has no commit ${commit}.`);
       if (how !== "apply") throw new GatewayError("INVALID_STATE", "A checkpoint can only be applied. Commit the files first.");
     }
+    const ofCommit = base === undefined || expectedBase === undefined ? { commit } : { commit, known: [expectedBase], isForBase: true };
     // `apply` delivers files, and none of their history.
-    const work = how === "apply" ? { tree: commit, parents: (await this.#basesOf(session, store)).slice(-1) } : { commit };
+    const work = how === "apply" ? { tree: commit, parents: (await this.#basesOf(session, store)).slice(-1) } : ofCommit;
     await this.#outgoing.check(tenantId, session, work);
     const run = async (staging: Staging): Promise<Omit<DeliveryReceipt, "how"> & { isChanged: boolean }> => {
       if (how === "merge")
         return deliverMerge(staging, await this.#names.follow(tenantId, session), commit, conventions, {
-          branch: destination.branch,
+          branch: base,
           expectedBase,
         });
       if (how === "apply")

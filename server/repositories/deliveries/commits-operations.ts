@@ -60,8 +60,8 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
     return { status: 200, body: receipt } as const;
   }
 
-  /** @param branch see `MergeTarget` */
-  async deliver({ body }: rest.SessionCommitsDeliverInput, call: SessionCall, branch?: string) {
+  /** @param base see `Destination` */
+  async deliver({ body }: rest.SessionCommitsDeliverInput, call: SessionCall, base?: string) {
     if (body.expectedBase !== undefined && body.how !== "merge") throw invalidField("/expectedBase", "is only allowed for a merge");
     if (body.replaces !== undefined && (body.how ?? "branch") !== "branch") throw invalidField("/replaces", "is only allowed for a branch");
     const { session } = call;
@@ -79,7 +79,7 @@ export class CommitsOperations implements rest.SessionCommitsOperations<SessionC
       // Git works in the folder itself. To write files it runs filters, and that of Git LFS may log in.
       if ((body.how ?? "branch") !== "branch") await expectAccepted(remote, (key) => !/^(alias\.|hook\.|core\.hookspath$)/.test(key));
       const conventions = body.how === "apply" ? null : await this.#conventions.of(call.membership.tenantId, session, body);
-      return this.#delivery.deliver(body, { folder, branch, author: await this.#authorOf(call, folder), conventions }, call);
+      return this.#delivery.deliver(body, { folder, base, author: await this.#authorOf(call, folder), conventions }, call);
     });
     await session.log.whenPersisted();
     return { status: 200, body: receipt } as const;

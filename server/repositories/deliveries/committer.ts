@@ -8,11 +8,11 @@ import { findPersonalFiles, type PersonalFiles } from "../../sessions/changes/pe
 import { changedPaths } from "../../sessions/changes/tree-diff.ts";
 import type { Checkpoint } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
-import { commitSubject, commitsBetween, MAX_NAMED_PATHS, treeOf } from "../../sessions/git/store-queries.ts";
+import { commitSubject, MAX_NAMED_PATHS, treeOf } from "../../sessions/git/store-queries.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import type { Author } from "../folders/user-git.ts";
-import { abbreviatedPaths, overlay } from "../git-commands.ts";
+import { abbreviatedPaths, overlay, readCommit } from "../git-commands.ts";
 import type { OutgoingCheck } from "../outgoing/outgoing-check.ts";
 import { expectNoSubmoduleEdits, expectUpdatedSubmodules } from "../outgoing/submodules.ts";
 import type { SessionConventions } from "./git-conventions.ts";
@@ -74,14 +74,14 @@ export class Committer {
       throw outcome.status === "rejected" ? outcome.reason : new GatewayError("INVALID_STATE", "A hook has undone the commit.");
     }
     const commit = (await conventions?.signCommit(created, before, author.email)) ?? created;
-    const [committed, [summary]] = await Promise.all([treeOf(store.git, commit), commitsBetween(store.git, before.head, commit)]);
+    const { tree: committed, message: stored } = await readCommit(store.git, commit);
     const receipt = {
       commit,
       tree: committed,
       ...(committed === plan.tree ? {} : { expectedTree: plan.tree }),
       ...(omitted.length > 0 && { omitted: omitted.slice(0, MAX_NAMED_PATHS) }),
     };
-    const subject = summary?.subject ?? commitSubject(message);
+    const subject = commitSubject(stored);
     session.append([{ type: "commit.created", commit, subject, userId, ...(call.isOfJob && { doneBy: "gateway" }) }]);
     session.log.storeResponseToChange(call.responseToStore({ status: 200, body: receipt }));
     return receipt;

@@ -5,9 +5,9 @@ import { omitUndefined } from "../../core/util/objects.ts";
 import { changedPaths, type TreeChange } from "../../sessions/changes/tree-diff.ts";
 import { mergeTree } from "../../sessions/changes/trees.ts";
 import { EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
-import { configVariables, decodePath, splitBytes } from "../../sessions/git/git.ts";
+import { configVariables, decodePath, type Git, splitBytes } from "../../sessions/git/git.ts";
 import { mergeBase, resolveRevisions } from "../../sessions/git/store-queries.ts";
-import { NO_PROGRAMS, OPERATIONS } from "../git-commands.ts";
+import { NO_PROGRAMS, OPERATIONS, textOrNull } from "../git-commands.ts";
 import { deliverBranch, isCheckedOut } from "./deliver-branch.ts";
 import { FolderFiles } from "./folder-files.ts";
 import type { SessionConventions } from "./git-conventions.ts";
@@ -45,10 +45,11 @@ export async function deliverMerge(
   { branch: wanted, expectedBase }: MergeTarget = {},
 ): Promise<Merged> {
   const { git, bare } = staging;
-  const isElsewhere = wanted !== undefined && wanted !== (await git.text(["branch", "--show-current"]));
-  const branch = isElsewhere ? wanted : await currentBranch(staging);
-  const readTip = async () => (await resolveRevisions(git, [`refs/heads/${branch}`]))[0] ?? null;
-  const head = await readTip();
+  const current = await checkedOut(git);
+  const isElsewhere = wanted !== undefined && wanted !== current.branch;
+  if (!isElsewhere) expectMergeable(staging, current.branch);
+  const branch = wanted ?? current.branch;
+  const head = isElsewhere ? await tipOf(git, branch) : current.head;
   if ((expectedBase ?? head) !== head) {
     const details = [{ path: "/expectedBase", message: `must be ${head ?? "omitted"}` }];
     throw new GatewayError("CONFLICT", `The branch ${branch} is not at the expected commit. Nothing was changed.`, { details });
@@ -69,7 +70,9 @@ export async function deliverMerge(
   await copyLfsContent(staging, objects, true);
   await addObjects(staging, objects);
   // Hooks and signing can take minutes, and git merges into whatever is checked out then.
-  if ((await currentBranch(staging)) !== branch || (await readTip()) !== head) {
+  const latest = await checkedOut(git);
+  expectMergeable(staging, latest.branch);
+  if (latest.branch !== branch || latest.head !== head) {
     throw new GatewayError("CONFLICT", `The folder has left this commit of ${branch} during the merge. Nothing was changed. Try again.`);
   }
   // The options of the branch could ask for a squash.
@@ -78,20 +81,33 @@ export async function deliverMerge(
   await writeFolder(staging, {
     changes,
     write: (signal) => git.run(["merge", ...options, merged], { environment, signal }),
-    isComplete: async () => (await readTip()) === merged,
+    isComplete: async () => (await tipOf(git, branch)) === merged,
     // Git writes the index before the branch, which may be locked.
     revert: () => git.bytes(["read-tree", "-i", "-m", merged, before]),
   });
   return { branch, commit: merged, isChanged: true, ...omitUndefined({ warning: await conventions?.finishMerge() }) };
 }
 
-async function currentBranch({ git, gitDir }: Staging): Promise<string> {
+/** Returns the branch that is checked out, and its commit. The name is empty if HEAD is detached. */
+async function checkedOut(git: Git): Promise<{ branch: string; head: string | null }> {
+  const both = await textOrNull(git, ["rev-parse", "HEAD", "--symbolic-full-name", "HEAD"]);
+  const [, head, name] = /^(\w+)\nrefs\/heads\/(.+)$/.exec(both ?? "") ?? [];
+  if (head !== undefined && name !== undefined) return { branch: name, head };
+  // The branch may have no commit yet.
+  const branch = await git.text(["branch", "--show-current"]);
+  return { branch, head: await tipOf(git, branch) };
+}
+
+async function tipOf(git: Git, branch: string): Promise<string | null> {
+  return (await resolveRevisions(git, [`refs/heads/${branch}`]))[0] ?? null;
+}
+
+function expectMergeable({ gitDir }: Staging, branch: string): void {
   for (const [entry, operation] of Object.entries({ MERGE_HEAD: "merge", ...OPERATIONS })) {
     if (!existsSync(join(gitDir, entry))) continue;
     throw new GatewayError("INVALID_STATE", `A ${operation} is in progress in the folder. Complete or abort it first.`);
   }
-  const branch = await git.text(["branch", "--show-current"]);
-  if (branch !== "") return branch;
+  if (branch !== "") return;
   throw new GatewayError("INVALID_STATE", "No branch is checked out in the folder. Switch to one, or deliver the work as a branch.");
 }
 

@@ -30,7 +30,7 @@ import { asUser, folderAuthor, folderSettings, isEnabled, runScript, userGit } f
 import { abbreviatedPaths, copyAs, passiveGit, textOrNull } from "../git-commands.ts";
 import { NO_COMMIT } from "../remotes/proxy/ref-updates.ts";
 import type { Remotes } from "../remotes/remotes.ts";
-import { HookOutput, runHook } from "./hook-output.ts";
+import { HookOutput, lacksHooks, runHook } from "./hook-output.ts";
 import { listCommits, SIGNING_KEY, Signer, signCommits, signedCopies, unsignedError } from "./signing.ts";
 import { hookGit, mayRunHooks } from "./workspace-commit.ts";
 
@@ -257,6 +257,7 @@ export class SessionConventions {
   /** Runs the hooks of a merge commit on the files of the session. Returns the message as they have left it. */
   async checkMerge(message: string): Promise<string> {
     const edited = await this.#withHooks("commit", async (git, output, { scratch }) => {
+      if (await lacksHooks(git, ["pre-merge-commit", "prepare-commit-msg", "commit-msg"])) return message;
       const file = join(scratch, "MERGE_MSG");
       await writeWorkspaceFile(scratch, "MERGE_MSG", message);
       for (const hook of [["pre-merge-commit"], ["prepare-commit-msg", file, "merge"], ["commit-msg", file]])

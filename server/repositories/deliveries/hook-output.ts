@@ -12,6 +12,9 @@ const SHOWN_LINES = 50;
 /** Runs the file of the hook `$1` if there is one. `git hook run` passes standard input only from version 2.40 on. */
 const RUN_FILE =
   'hook=$(git rev-parse --path-format=absolute --git-path hooks)/$1 || return; shift; test -x "$hook" || return 0; "$hook" "$@" >&2';
+/** Prints `none` if none of the named hooks has a file. */
+const FIND_FILES =
+  'hooks=$(git rev-parse --path-format=absolute --git-path hooks) || return; for name; do test -x "$hooks/$name" && return; done; echo none';
 /** Runs the configured hooks of the event `$1`, and its file. Each of them reads the input from its start. */
 const RUN_ALL = `input=$(mktemp) || return; trap 'rm -f "$input"' EXIT; event=$1; shift
   cat >"$input" && git hook run --ignore-missing --to-stdin="$input" "$event" -- "$@" >&2`;
@@ -41,6 +44,13 @@ export class HookOutput {
     const skip = { path: "/skipHooks", message: "must be true to continue without hooks" };
     return new GatewayError("INVALID_STATE", summary, { details: [...details, skip] });
   }
+}
+
+/** Whether a repository certainly has no hook for some events. That takes fewer commands than running them. */
+export async function lacksHooks(git: Git, events: readonly string[]): Promise<boolean> {
+  if (await runsConfiguredHooks()) return false;
+  const { output } = await runScript(git, FIND_FILES, events, { signal: AbortSignal.timeout(LIMITS.commitTimeout) });
+  return String(output) === "none\n";
 }
 
 /**

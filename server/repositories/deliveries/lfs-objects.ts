@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { copyVerified, pointersAmong } from "../../sessions/git/lfs-content.ts";
-import { filtersOf } from "./new-filters.ts";
+import { folderSettings, settingValue } from "../folders/user-git.ts";
 import type { Staging } from "./staging.ts";
 
 /**
@@ -12,9 +12,10 @@ import type { Staging } from "./staging.ts";
  * @throws GatewayError INVALID_STATE if required content is missing
  */
 export async function copyLfsContent(staging: Staging, objects: readonly string[], isRequired: boolean): Promise<void> {
-  const { git, bare, commonDir, workspace } = staging;
-  if (objects.length === 0 || !(await filtersOf(git)).has("lfs")) return;
-  const storage = resolve(commonDir, await git.text(["config", "--default=lfs", "--get", "lfs.storage"]));
+  const { folder, bare, commonDir, workspace } = staging;
+  const settings = await folderSettings(folder);
+  if (!settings.some(({ key }) => /^filter\.lfs\.(clean|smudge|process)$/.test(key))) return;
+  const storage = resolve(commonDir, settingValue(settings, "lfs.storage") ?? "lfs");
   for (const hash of await pointersAmong(bare, objects)) {
     const path = `objects/${hash.slice(0, 2)}/${hash.slice(2, 4)}/${hash}`;
     const target = join(storage, path);

@@ -1,4 +1,5 @@
-import { isAbsolute, resolve } from "node:path";
+import { existsSync } from "node:fs";
+import { isAbsolute, join, resolve } from "node:path";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { reportStep } from "../../core/request/progress.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
@@ -97,7 +98,9 @@ export async function listCommits(git: Git, revisions: readonly string[], exclud
 }
 
 /** Returns the signed copies that a store has, by their originals. */
-export async function signedCopies({ git }: CheckpointStore): Promise<Map<string, string>> {
+export async function signedCopies({ git, path }: CheckpointStore): Promise<Map<string, string>> {
+  // In this order, because git writes the packed refs before it removes the others.
+  if (![SIGNED_REFS, "packed-refs"].some((name) => existsSync(join(path, name)))) return new Map();
   const lines = await git.text(["for-each-ref", "--format=%(refname:lstrip=2) %(objectname)", SIGNED_REFS]);
   return new Map([...lines.matchAll(/^(\w+) (\w+)$/gm)].map(([, original = "", copy = ""]) => [original, copy]));
 }

@@ -1,11 +1,11 @@
-import { copyFile, writeFile } from "node:fs/promises";
+import { copyFile, lstat, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import { ATTRIBUTE_FILES, type MergePlace } from "../../sessions/changes/merge-repository.ts";
 import { streamOutput } from "../../sessions/changes/tree-diff.ts";
 import { configVariables, type Git } from "../../sessions/git/git.ts";
-import { type Author, authorVariables, userGit } from "../folders/user-git.ts";
+import { type Author, authorVariables, commonGitFolder, userGit } from "../folders/user-git.ts";
 import { NO_PROGRAMS, withEmptyRepository } from "../git-commands.ts";
 
 /** A user's folder, and a temporary repository in which a delivery is prepared without changing the folder. */
@@ -47,8 +47,9 @@ export async function withStaging<Result>(options: StagingOptions, work: (stagin
   const { folder, workspace, scratch, store, mergeRules } = options;
   const author = authorVariables(options.author);
   const git = userGit(folder).with(author);
-  const pathOf = async (option: string) => resolve(folder, await git.text(["rev-parse", option]));
-  const [gitDir, commonDir] = await Promise.all([pathOf("--git-dir"), pathOf("--git-common-dir")]);
+  const isUsual = (await lstat(join(folder, ".git")).catch(nullIfMissing))?.isDirectory();
+  const gitDir = resolve(folder, isUsual ? ".git" : await git.text(["rev-parse", "--git-dir"]));
+  const commonDir = await commonGitFolder(folder);
   return withEmptyRepository(scratch, async (empty) => {
     const bare = empty.with(author);
     const objects = join(scratch, "objects");

@@ -2,13 +2,15 @@ import { join } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
+import { streamOutput } from "../../sessions/changes/tree-diff.ts";
 import { configVariables, Git } from "../../sessions/git/git.ts";
 import type { GitPlace } from "../../sessions/git/git-sandboxes.ts";
+import { readHead } from "../../sessions/git/read-head.ts";
 import { resolveRevisions } from "../../sessions/git/store-queries.ts";
 import { fields, joined } from "../../sessions/git/work-tree.ts";
 import type { SessionParts } from "../../sessions/session-parts.ts";
 import { type Author, asUser, authorVariables } from "../folders/user-git.ts";
-import { copyAs, NO_PROGRAMS } from "../git-commands.ts";
+import { NO_PROGRAMS } from "../git-commands.ts";
 import { HookOutput } from "./hook-output.ts";
 
 /** A commit whose trees are in the session's store. */
@@ -63,12 +65,15 @@ export async function commitInWorkspace(place: GitPlace, plan: PlannedCommit, ho
   const plain = new Git(sandbox, workspace, { ...author, ...configVariables(NO_PROGRAMS), GIT_ALLOW_PROTOCOL: "none" });
   const output = new HookOutput(reports);
   try {
-    const merged = await checkState(plain, workspace, plan, signal);
-    await copyAs("loose", { from: store, to: plain, revisions: [tree, index, `^${headTree}`], signal });
+    const entries = fields(await plain.bytes(["ls-files", "-z", "-t"], { signal }));
+    const tagged = (tag: string) => entries.flatMap((entry) => (entry[0] === tag ? entry.slice(2) : []));
+    const merged = await checkState(plain, workspace, plan, tagged("M").length > 0, signal);
+    // Git skips the objects that the workspace has.
+    const packing = ["-c", "pack.compression=1", "pack-objects", "--revs", "--stdout", "--quiet", "--window=0"];
+    const pack = streamOutput(store, packing, { input: `${tree}\n${index}\n^${headTree}\n`, signal });
+    await plain.bytes(["unpack-objects", "-q"], { input: pack, signal });
     // A new index has no marks, and files that a sparse checkout leaves out would then count as deleted.
-    const marked = fields(await plain.bytes(["ls-files", "-z", "-t"], { signal })).flatMap((entry) =>
-      entry[0] === "S" ? entry.slice(2) : [],
-    );
+    const marked = tagged("S");
     const readTree = async (git: Git, id: string) => {
       await git.bytes(["read-tree", id], { signal });
       if (marked.length === 0) return;
@@ -98,7 +103,7 @@ export async function commitInWorkspace(place: GitPlace, plan: PlannedCommit, ho
       return null;
     });
     // Also if `post-commit` was stopped.
-    await updateIndex(plain, plan);
+    await updateIndex(plain, workspace, plan);
     signal.throwIfAborted();
     if (exit?.exitCode !== 0) throw output.rejection("The commit was rejected, usually by a hook of the repository.");
   } catch (error) {
@@ -108,14 +113,22 @@ export async function commitInWorkspace(place: GitPlace, plan: PlannedCommit, ho
 }
 
 /** Returns the commit that is being merged; null if there is none. */
-async function checkState(git: Git, workspace: string, plan: PlannedCommit, signal: AbortSignal): Promise<string | null> {
-  const [head, merged = null] = await resolveRevisions(git, ["HEAD", "MERGE_HEAD"], signal);
-  if (head !== plan.head) throw new GatewayError("CONFLICT", "Another commit was checked out meanwhile. Review the changes again.");
+async function checkState(
+  git: Git,
+  workspace: string,
+  plan: PlannedCommit,
+  hasConflicts: boolean,
+  signal: AbortSignal,
+): Promise<string | null> {
+  const isMerging = (await statWorkspaceEntry(workspace, ".git/MERGE_HEAD")) !== null;
+  const [merged = null] = isMerging ? await resolveRevisions(git, ["MERGE_HEAD"], signal) : [];
+  if ((await readHead(workspace))?.commit !== plan.head)
+    throw new GatewayError("CONFLICT", "Another commit was checked out meanwhile. Review the changes again.");
   for (const folder of ["rebase-merge", "rebase-apply"]) {
     if ((await statWorkspaceEntry(workspace, `.git/${folder}`)) === null) continue;
     throw new GatewayError("INVALID_STATE", "A rebase is in progress. Ask the agent to complete or abort it.");
   }
-  if ((await git.bytes(["ls-files", "--unmerged"], { signal })).length > 0) {
+  if (hasConflicts) {
     throw new GatewayError("INVALID_STATE", "Some files have unresolved conflicts. Ask the agent to resolve and stage them.");
   }
   if (merged !== null && plan.omitsWork) {
@@ -129,9 +142,9 @@ async function checkState(git: Git, workspace: string, plan: PlannedCommit, sign
 }
 
 /** Brings the committed files into the workspace's index, as the hooks have left them. No-op if there is no new commit. */
-async function updateIndex(git: Git, { head, headTree, isPartial }: PlannedCommit): Promise<void> {
+async function updateIndex(git: Git, workspace: string, { head, headTree, isPartial }: PlannedCommit): Promise<void> {
   const signal = AbortSignal.timeout(LIMITS.checkpointTimeout);
-  if ((await resolveRevisions(git, ["HEAD"], signal))[0] === head) return;
+  if ((await readHead(workspace))?.commit === head) return;
   if (!isPartial) return void (await git.bytes(["reset", "--quiet"], { signal }));
   const input = await git.bytes(["diff-tree", "-r", "-z", "--name-only", headTree, "HEAD", "--"], { signal });
   if (input.length === 0) return;

@@ -6,12 +6,12 @@ import { readInside } from "../../files/workspace/workspace-path.ts";
 import { type Drivers, runsFilter } from "../../sessions/git/drivers.ts";
 import type { GitPlace, GitSandboxes } from "../../sessions/git/git-sandboxes.ts";
 import { pointersById } from "../../sessions/git/lfs-content.ts";
-import { existingMirror, mirroredRef } from "../../sessions/git/session-base.ts";
-import { mirrorTips, resolvePaths } from "../../sessions/git/store-queries.ts";
+import { existingMirror } from "../../sessions/git/session-base.ts";
+import { resolvePaths } from "../../sessions/git/store-queries.ts";
 import { filtersOf } from "../drivers/file-filters.ts";
 import { blobId, FilterRun } from "../drivers/filter-run.ts";
 import { missingFilter, type SessionDrivers } from "../drivers/session-drivers.ts";
-import { abbreviatedPaths } from "../git-commands.ts";
+import { abbreviatedPaths, mirroredBase } from "../git-commands.ts";
 import type { RepositoryStore } from "../remotes/repository-store.ts";
 import type { OutgoingFile, OutgoingWork } from "./outgoing-work.ts";
 
@@ -72,9 +72,7 @@ export async function expectFiltered(services: FilterServices, work: OutgoingWor
 async function baseOf(layout: Layout, { tenantId, session: { record } }: OutgoingWork): Promise<string | null> {
   const mirror = await existingMirror(layout, tenantId, record);
   if (mirror === null || record.source === null) return null;
-  const { remote, ref } = record.source;
-  const tips = await mirrorTips(mirror, [mirroredRef(remote, `refs/heads/${ref}`), `refs/heads/${ref}`, `refs/tags/${ref}`]);
-  return tips.find((tip) => tip !== null) ?? null;
+  return mirroredBase(mirror, record.source.remote, record.source.ref);
 }
 
 /** @param advice null if the files need not be pointers */
