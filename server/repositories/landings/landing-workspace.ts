@@ -17,8 +17,9 @@ import type { Tip } from "../branch/branch-tips.ts";
 import { findUnfinished, type Unfinished } from "../branch/unfinished.ts";
 import { commitWork, expectNoneAbsent, type SkippedSteps, type WorkCommit } from "../deliveries/commit-work.ts";
 import { expectReviewed } from "../deliveries/committer.ts";
+import { nullIfGitFails } from "../failures.ts";
 import { type FolderServer, folderServers, pushServer } from "../folders/folder-servers.ts";
-import { abbreviatedPaths } from "../git-commands.ts";
+import { abbreviatedPaths, mirroredBase } from "../git-commands.ts";
 import { upstreamOf } from "../pull-requests/host-access/upstream.ts";
 import { pushFailure } from "../pull-requests/push/remote-branches.ts";
 import type { Remote } from "../remotes/remote.ts";
@@ -50,14 +51,17 @@ export class LandingWorkspace {
     return this.#parts.sessions.git.checkpoints.storeOf(session.log.tenantId, session.record);
   }
 
-  /** Takes a checkpoint. @throws GatewayError TURN_IN_PROGRESS */
-  async read(): Promise<{ work: Work; unfinished: Unfinished | null; absent: readonly string[] }> {
-    const { sessions, storage } = this.#parts;
+  /** Takes a checkpoint. @param isTaken false if the caller has just taken one @throws GatewayError TURN_IN_PROGRESS */
+  async read(isTaken = true): Promise<{ work: Work; unfinished: Unfinished | null; absent: readonly string[] }> {
+    const { sessions, storage, diffs } = this.#parts;
     const session = this.#session;
     session.assertBetweenTurns();
     if (isWorking(session.state) || session.state.pause?.turn !== undefined) throw turnInProgress();
     const store = await this.store();
-    const checkpoint = await sessions.git.checkpoints.take(session.log.tenantId, session);
+    const { tenantId } = session.log;
+    const checkpoint = isTaken
+      ? await sessions.git.checkpoints.take(tenantId, session)
+      : (await diffs.current(tenantId, session, false)).checkpoint;
     if (checkpoint?.head == null) throw noRepository();
     return {
       work: { head: checkpoint.head, checkpoint: checkpoint.id, files: checkpoint.tree },
@@ -110,15 +114,19 @@ export class LandingWorkspace {
   /** Commits and seals the files. Returns null if they equal those of the base. */
   async commit(call: SessionCall, request: Omit<WorkCommit, "isPublished">): Promise<Work | null> {
     const commit = await commitWork(this.#parts, call, { ...request, isPublished: this.#target.way !== "folder", ...this.skipped });
-    return commit === null ? null : this.seal(commit);
+    return commit === null ? null : this.seal(commit, true);
   }
 
-  /** Signs the commits now, so that their IDs stay the same on their way, and stores them for other workers. */
-  async seal(commit: string): Promise<Work> {
+  /**
+   * Signs the commits now, so that their IDs stay the same on their way, and stores them for other workers.
+   *
+   * @param isRead whether a checkpoint has just been taken. Signing can take minutes, so it needs another one
+   */
+  async seal(commit: string, isRead = false): Promise<Work> {
     const session = this.#session;
     const conventions = await this.#parts.conventions.of(session.log.tenantId, session, this.skipped);
     const head = (await conventions?.signWork(commit)) ?? commit;
-    const { work } = await this.read();
+    const { work } = await this.read(!isRead || head !== commit);
     if (work.head !== head) throw new GatewayError("CONFLICT", "The session has a new commit. Review its changes again.");
     await session.workspace.storeFolder();
     return work;
@@ -163,7 +171,10 @@ export class LandingWorkspace {
       const commit = (await gitAccess.refsAt({ remote, url: server?.fetchUrl })).branches.get(name);
       if (commit === undefined)
         throw new GatewayError("INVALID_STATE", safeMessage(`The ${way === "folder" ? way : "server"} has no branch ${name}.`));
-      const [known] = await resolveRevisions((await this.store()).git, [commit]);
+      const { git } = await this.store();
+      // The store borrows from the mirror, whose refs are usually known without git.
+      const isMirrored = (await mirroredBase(remote.mirror, server?.name, name).catch(nullIfGitFails)) === commit;
+      const [known] = isMirrored ? [commit] : await resolveRevisions(git, [commit]);
       if (known === null) await (server === undefined ? mirrors.refresh(remote) : mirrors.fetch(remote, { server }));
       return { name, commit, ...omitUndefined({ remote: server?.name }) };
     } catch (error) {

@@ -6,6 +6,7 @@ import { authorOf } from "../../deliveries/commits-operations.ts";
 import type { SessionConventions } from "../../deliveries/git-conventions.ts";
 import { orElse } from "../../failures.ts";
 import { authorVariables } from "../../folders/user-git.ts";
+import { readCommit } from "../../git-commands.ts";
 import type { LandingEvent } from "../landing-events.ts";
 import { requireMerger, type StepRequest } from "../landing-parts.ts";
 import { mayShareRun, passedText } from "../landing-queue.ts";
@@ -86,8 +87,9 @@ async function createCommits(step: Step, call: SessionCall): Promise<{ own: stri
   const { parts, key, landing, session, workspace } = step;
   const [{ base, tree, members = [] }, { head }] = [candidateOf(landing), landing.work];
   const { git, path } = await workspace.store();
-  const described = await git.text(["log", "-1", "--format=%P %T %B", head, "--"]);
-  const isOnTop = `${described}\n`.startsWith(`${base.commit} ${tree} ${landing.options.commitMessage.trim()}\n`);
+  const last = await readCommit(git, head);
+  const isOnTop =
+    last.parents.join() === base.commit && last.tree === tree && last.message.startsWith(`${landing.options.commitMessage.trim()}\n`);
   if (isOnTop && members.length === 0) return { own: head, tip: head };
   const conventions = await parts.conventions.of(key.tenantId, session, workspace.skipped);
   const create = async (parent: string, work: Pick<Member, "head" | "tree">, { message: input, author }: Omit<Entry, "leader">) => {

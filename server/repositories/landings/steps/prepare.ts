@@ -1,7 +1,8 @@
 import { hash } from "node:crypto";
-import { mergeTree } from "../../../sessions/changes/trees.ts";
+import { type MergedTree, mergeTree } from "../../../sessions/changes/trees.ts";
 import { mergeBase, treeOf } from "../../../sessions/git/store-queries.ts";
 import { markedPaths } from "../../branch/unfinished.ts";
+import { readCommit } from "../../git-commands.ts";
 import type { LandingEvent } from "../landing-events.ts";
 import { blockerOf } from "../landing-queue.ts";
 import { queueOf } from "../stored-landing.ts";
@@ -27,13 +28,16 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   if (present.head === work.head) expectUnchanged(landing, present);
   const base = await workspace.fetchBase();
   const store = await workspace.store();
+  const last = await readCommit(store.git, work.head);
+  const shared = last.parents.includes(base.commit) ? base.commit : await mergeBase(store.git, work.head, base.commit);
+  if (shared === null) throw new Hold("blocked", `The work has no commit in common with ${landing.base}.`);
   await expectSameHistory(step, base.commit);
   await expectEarlierWork(step, base);
   await parts.outgoing.check(key.tenantId, session, { commit: work.head, known: [base.commit], isForBase: true, signal });
   // A pull request gets the base merged into its branch. Otherwise the work is merged into the base.
   const merge = (head: string) =>
     landing.way === "pull_request" ? mergeTree(store, head, base.commit) : mergeTree(store, base.commit, head);
-  const plain = await merge(work.head);
+  const plain: MergedTree = shared === base.commit ? { tree: last.tree, isClean: true, conflicts: [], stages: [] } : await merge(work.head);
   const { tree, isClean, conflicts } = plain;
   const candidate = { base, baseTree: await treeOf(store.git, base.commit), tree, conditions: await conditionsOf(step) };
   // An offer for a batch changes nothing.
@@ -85,7 +89,6 @@ function nothingLeft({ landing }: Step, base: string): LandingEvent {
 async function expectSameHistory({ landing, workspace }: Step, base: string): Promise<void> {
   const { git } = await workspace.store();
   const { work, candidate } = landing;
-  if ((await mergeBase(git, work.head, base)) === null) throw new Hold("blocked", `The work has no commit in common with ${landing.base}.`);
   const earlier = candidate?.base.commit ?? landing.approval.base;
   const contained = earlier === undefined || earlier === base ? null : await mergeBase(git, work.head, earlier);
   if (contained === null || (await mergeBase(git, contained, base)) === contained) return;
