@@ -26,6 +26,8 @@ export interface WorkCommit extends SkippedSteps {
   readonly isPublished: boolean;
   /** The commit of an earlier approval. `reviewed` then covers only the changes since, which leave out new commits of the folder. */
   readonly approved?: string | undefined;
+  /** Whether the caller has just taken a checkpoint. */
+  readonly isRead?: boolean;
 }
 
 export function needsReview(cause: string, advice = "Review the changes of the session, and deliver them yourself."): GatewayError {
@@ -52,9 +54,10 @@ export function expectNoneAbsent(absent: readonly string[]): void {
  * @throws GatewayError INVALID_STATE if a user's own work would be delivered without a review; GitError
  */
 export async function commitWork({ diffs, commits }: CommitWorkParts, call: SessionCall, request: WorkCommit): Promise<string | null> {
-  const { reviewed, isPublished, approved, ...fields } = request;
+  const { reviewed, isPublished, approved, isRead, ...fields } = request;
   const { session, membership } = call;
-  const diff = await diffs.ofBranch(membership.tenantId, session);
+  // What a push would publish depends on a fresh mirror, which only a new checkpoint guarantees.
+  const diff = await diffs.ofBranch(membership.tenantId, session, "branch", true, isPublished || !isRead);
   const { store, from, checkpoint, unpushed, failure } = diff;
   if (failure !== undefined) throw failure;
   const { tree, head } = checkpoint;

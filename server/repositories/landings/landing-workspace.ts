@@ -90,7 +90,12 @@ export class LandingWorkspace {
     const hasFailed = unfinished !== null && unfinished.unresolved.length > 0;
     if (unfinished !== null) await this.update(call, { action: hasFailed ? "abort" : "continue" });
     const reviewed = hasFailed && tree !== undefined ? (await this.read()).work.files : tree;
-    const committed = await this.commit(call, { message: this.#target.options.commitMessage, reviewed, approved });
+    const committed = await this.commit(call, {
+      message: this.#target.options.commitMessage,
+      reviewed,
+      approved,
+      isRead: unfinished === null,
+    });
     if (committed === null) throw new GatewayError("INVALID_STATE", "The session has no changes to land.");
     return committed;
   }

@@ -73,7 +73,8 @@ async function* merged(step: Step, { base, tree: first, conditions }: Candidate,
       (known[index] === null && !(await copyWork(step, other.sessionId, other.work.head, base.commit)))
     )
       continue;
-    const result = await mergeTree(store, tip, other.work.head);
+    // No member changes a `.gitattributes`.
+    const result = await mergeTree(store, tip, other.work.head, first);
     if (!result.isClean || result.tree === tree) continue;
     [tip, tree] = [await commit(result.tree, tip, other.work.head), result.tree];
     yield { landingId: other.id, sessionId: other.sessionId, step: other.step, head: other.work.head, tree };

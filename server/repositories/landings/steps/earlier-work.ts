@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import type { Layout } from "../../../core/storage/data-folder/layout.ts";
 import { mergeTree } from "../../../sessions/changes/trees.ts";
 import { CheckpointStore, ONLY_CHECKPOINTS } from "../../../sessions/git/checkpoint-store.ts";
-import { copyObjects } from "../../../sessions/git/copy-objects.ts";
+import { sendObjects } from "../../../sessions/git/copy-objects.ts";
 import { GitError } from "../../../sessions/git/git.ts";
 import { isAncestor, resolveRevisions } from "../../../sessions/git/store-queries.ts";
 import type { Tip } from "../../branch/branch-tips.ts";
@@ -54,8 +54,7 @@ export async function copyWork(
     // The copy of a store from another gateway lacks the mirror.
     const git = from.git.with({ GIT_ALTERNATE_OBJECT_DIRECTORIES: JSON.stringify(resolve(to.path, "objects")) });
     const receive = (pack: AsyncIterable<Uint8Array>) => to.receive(pack, [], signal);
-    await copyObjects({ from: git, to: to.git, revisions: [head, `^${base}`], receive, signal });
-    return true;
+    return sendObjects({ from: git, revisions: [head, `^${base}`], receive, signal });
   };
   return parts.storage.files.sessions.read(tenantId, sessionId, copy, ONLY_CHECKPOINTS).catch((error: NodeJS.ErrnoException) => {
     if (error instanceof GitError || error.code === "ENOENT") return false;

@@ -31,7 +31,7 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   const last = await readCommit(store.git, work.head);
   const shared = last.parents.includes(base.commit) ? base.commit : await mergeBase(store.git, work.head, base.commit);
   if (shared === null) throw new Hold("blocked", `The work has no commit in common with ${landing.base}.`);
-  await expectSameHistory(step, base.commit);
+  await expectSameHistory(step, base.commit, shared);
   await expectEarlierWork(step, base);
   await parts.outgoing.check(key.tenantId, session, { commit: work.head, known: [base.commit], isForBase: true, signal });
   // A pull request gets the base merged into its branch. Otherwise the work is merged into the base.
@@ -85,12 +85,17 @@ function nothingLeft({ landing }: Step, base: string): LandingEvent {
   return { type: "merged", message: `Nothing was left to merge: ${base} already has these files.${advice}` };
 }
 
-/** The merge must not bring back commits that somebody has removed from the base, for example because they had a secret. */
-async function expectSameHistory({ landing, workspace }: Step, base: string): Promise<void> {
+/**
+ * The merge must not bring back commits that somebody has removed from the base, for example because they had a secret.
+ *
+ * @param shared a commit that both the work and the base contain
+ */
+async function expectSameHistory({ landing, workspace }: Step, base: string, shared: string): Promise<void> {
   const { git } = await workspace.store();
   const { work, candidate } = landing;
   const earlier = candidate?.base.commit ?? landing.approval.base;
-  const contained = earlier === undefined || earlier === base ? null : await mergeBase(git, work.head, earlier);
-  if (contained === null || (await mergeBase(git, contained, base)) === contained) return;
+  if (earlier === undefined || earlier === base || earlier === shared) return;
+  const contained = await mergeBase(git, work.head, earlier);
+  if (contained === null || contained === shared || (await mergeBase(git, contained, base)) === contained) return;
   throw new Hold("blocked", `The history of ${landing.base} was rewritten. The work would bring back commit ${contained.slice(0, 10)}.`);
 }
