@@ -4,6 +4,7 @@ import { openTestStorage } from "../../core/storage/testing/test-storage.ts";
 import { createRepository, GitServer, registerRepository } from "../../test/fixtures/git-repository.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { sh } from "../deliveries/testing/test-review.ts";
+import { stampOfFolder } from "../folders/folder-check.ts";
 import { newSettings } from "../registration.ts";
 import { CheckedRepositories } from "./checked-repositories.ts";
 
@@ -27,7 +28,8 @@ async function register(preparation: string) {
   const [location, { storage }] = [await createRepository(), await openTestStorage()];
   await sh(location, `git clone -q . ../copy; ${preparation}`);
   const hostGrants = { deleteOfRepository: vi.fn(async () => undefined) };
-  const store = new CheckedRepositories({ storage, hostGrants, folders: { check: async (_, path) => path }, outdateAgents: vi.fn() });
+  const check = vi.fn(async (_: string, path: string) => path);
+  const store = new CheckedRepositories({ storage, hostGrants, folders: { check }, outdateAgents: vi.fn() });
   const fields = { id: "shop", kind: "folder", location, createdBy: "ada", createdAt: 1, version: 1 } as const;
   const rule = `INSERT INTO permission_rules (id, user_id, repository_id, repository_name, agent_type, scope, pattern, created_at)
     VALUES ('rule', 'ada', 'shop', 'shop', 'claude', 'command', 'make', 1)`;
@@ -39,7 +41,7 @@ async function register(preparation: string) {
     return { ...repository, rules: rules.length, keepsHosts: hostGrants.deleteOfRepository.mock.calls.length === 0 };
   };
   await after("true");
-  return after;
+  return Object.assign(after, { store, location, check });
 }
 
 test.each([
@@ -64,6 +66,15 @@ test.each([
   const after = await register(preparation);
   const expected = { ...none, isTrusted: false, project: { hasPredecessor: true }, rules: 0, keepsHosts: false, version: 2 };
   expect([await after(command), await after("true")]).toMatchObject([expected, expected]);
+});
+
+test("the readers who come after a change of the folder share one check", async () => {
+  const { store, location, check } = await register("true");
+  await sh(location, "git commit -q --allow-empty -m Later");
+  await expect.poll(() => stampOfFolder(location)).not.toBeNull();
+  check.mockClear();
+  await Promise.all([1, 2, 3].map(() => store.read("acme", "shop")));
+  expect(check.mock.calls.filter(([, path]) => path === location)).toHaveLength(1);
 });
 
 test("a clone in progress has no consent yet", async () => {

@@ -4,6 +4,7 @@ import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { type Actor, BY_GATEWAY } from "../../core/storage/journal-entry.ts";
 import type { Storage } from "../../core/storage/storage.ts";
+import { SerialQueue } from "../../core/util/queues.ts";
 import type { OutdateAgents } from "../../sessions/directory/outdate-agents.ts";
 import { nullIfUnusable } from "../failures.ts";
 import type { FolderAccess } from "../folders/folder-access.ts";
@@ -42,6 +43,8 @@ export class CheckedRepositories extends RepositoryStore {
   readonly #options: CheckedRepositoriesOptions;
   /** By folder: its stamp and the marks that it had then. */
   readonly #confirmed = new LRUCache<string, string>({ max: MAX_KNOWN_FOLDERS });
+  /** By folder, so that the readers who come after a change share one check. */
+  readonly #sightings = new SerialQueue();
 
   constructor(options: CheckedRepositoriesOptions) {
     super(options.storage);
@@ -53,15 +56,11 @@ export class CheckedRepositories extends RepositoryStore {
     const repository = await super.read(tenantId, id);
     if (repository?.kind !== "folder") return repository;
     const { location, project } = repository;
-    const stamp = await stampOfFolder(location);
-    if (stamp !== null && this.#confirmed.get(location) === `${stamp} ${project?.marks}`) return repository;
-    // Nothing can use a folder that fails this check.
-    if ((await checkRepositoryFolder(this.#options.folders, tenantId, location).catch(nullIfUnusable)) === null) return repository;
-    const sighting = await sightFolder(location, project?.marks).catch(nullIfUnusable);
+    const sighting = await this.#sightings.run(location, () => this.#sight(tenantId, repository));
+    if (sighting === undefined) return repository;
     if (sighting?.isSame) {
       const { marks } = sighting;
       if (!isDeepStrictEqual(marks, project?.marks)) await this.setProject(tenantId, repository, { ...project, marks });
-      if (stamp !== null) this.#confirmed.set(location, `${stamp} ${marks}`);
       return { ...repository, project: { ...project, marks } };
     }
     if (sighting === null && (isForChange || !project)) return repository;
@@ -71,6 +70,16 @@ export class CheckedRepositories extends RepositoryStore {
       if (!isConditionFailure(error)) throw error;
     });
     return this.read(tenantId, id, isForChange);
+  }
+
+  /** Returns null if the project cannot be read; undefined if it is confirmed, or nothing can use the folder. */
+  async #sight(tenantId: string, { location, project }: StoredRepository): Promise<Sighting | null | undefined> {
+    const stamp = await stampOfFolder(location);
+    if (stamp !== null && this.#confirmed.get(location) === `${stamp} ${project?.marks}`) return undefined;
+    if ((await checkRepositoryFolder(this.#options.folders, tenantId, location).catch(nullIfUnusable)) === null) return undefined;
+    const sighting = await sightFolder(location, project?.marks).catch(nullIfUnusable);
+    if (stamp !== null && sighting?.isSame) this.#confirmed.set(location, `${stamp} ${sighting.marks}`);
+    return sighting;
   }
 
   /** Like `update`, together with the project that was found. Another project also loses the permission rules and the permitted hosts. */
