@@ -53,14 +53,14 @@ async function hostedResult(step: Step, pullRequest: SessionPullRequest, isSent:
   const ended = await confirmedEnd(step, pullRequest);
   if (ended?.type === "merged" && isSent) {
     if (landing.pushed?.usesQueue) return { type: "merged" };
-    const commit = await testedCommit(step, (await workspace.fetchBase()).commit);
+    const [commit] = await testedCommit(step, (await workspace.fetchBase()).commit);
     // No host's API takes the commit that the base is expected to have.
     const warning = `The merged files differ from the tested ones, usually because somebody pushed during the merge. Test ${landing.base}.`;
     return { type: "merged", commit, message: commit === undefined ? warning : undefined };
   }
   if (ended !== null) return ended;
   // Gitea can write the base, and then fail to record the merge.
-  const commit = isSent && !landing.pushed?.usesQueue ? await testedCommit(step, (await workspace.fetchBase()).commit) : undefined;
+  const [commit] = isSent && !landing.pushed?.usesQueue ? await testedCommit(step, (await workspace.fetchBase()).commit) : [];
   if (commit !== undefined) return { type: "merged", commit, message: "The server still shows the pull request as open. Close it there." };
   if (status === undefined) return unmetRule(landing, pullRequest);
   if (status.blocker === "queued") {

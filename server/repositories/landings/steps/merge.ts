@@ -65,18 +65,24 @@ async function directResult(step: Step): Promise<LandingEvent | null> {
   const { landing, workspace } = step;
   const { commit: tip } = await workspace.fetchBase();
   if (tip === candidateOf(landing).base.commit) return null;
-  const commit = (await isAncestor((await workspace.store()).git, landing.work.head, tip)) ? await testedCommit(step, tip) : undefined;
-  return commit === undefined ? BASE_MOVED : { type: "merged", commit };
+  const [commit, ...parents] = await testedCommit(step, tip);
+  if (commit === undefined) return BASE_MOVED;
+  const { head } = landing.work;
+  const hasWork = [commit, ...parents].includes(head) || (await isAncestor((await workspace.store()).git, head, tip));
+  return hasWork ? { type: "merged", commit } : BASE_MOVED;
 }
 
-/** Returns the new commit of the base that has the tested files; undefined if there is none. */
-export async function testedCommit({ landing, workspace }: Step, tip: string): Promise<string | undefined> {
+/** Returns the new commit of the base that has the tested files, followed by its parents; nothing if there is none. */
+export async function testedCommit({ landing, workspace }: Step, tip: string): Promise<string[]> {
   const { base, tree } = candidateOf(landing);
-  const log = await (await workspace.store()).git.text(["log", "--first-parent", "--format=%T %H", tip, `^${base.commit}`, "--"]);
-  return log
-    .split("\n")
-    .findLast((line) => line.startsWith(tree))
-    ?.split(" ")[1];
+  const args = ["log", "--ignore-missing", "--first-parent", "--format=%T %H %P", tip, `^${base.commit}`, "--"];
+  const lines = (await (await workspace.store()).git.text(args)).split("\n");
+  return (
+    lines
+      .findLast((line) => line.startsWith(tree))
+      ?.split(" ")
+      .slice(1) ?? []
+  );
 }
 
 /**
