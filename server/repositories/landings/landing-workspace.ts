@@ -178,9 +178,12 @@ export class LandingWorkspace {
         throw new GatewayError("INVALID_STATE", safeMessage(`The ${way === "folder" ? way : "server"} has no branch ${name}.`));
       const { git } = await this.store();
       // The store borrows from the mirror, whose refs are usually known without git.
-      const isMirrored = (await mirroredBase(remote.mirror, server?.name, name).catch(nullIfGitFails)) === commit;
-      const [known] = isMirrored ? [commit] : await resolveRevisions(git, [commit]);
-      if (known === null) await (server === undefined ? mirrors.refresh(remote) : mirrors.fetch(remote, { server }));
+      if ((await mirroredBase(remote.mirror, server?.name, name).catch(nullIfGitFails)) !== commit) {
+        await (server === undefined ? mirrors.refresh(remote) : mirrors.fetch(remote, { server })).catch(async (error: unknown) => {
+          // The landing may have created the commit itself.
+          if ((await resolveRevisions(git, [commit]))[0] === null) throw error;
+        });
+      }
       return { name, commit, ...omitUndefined({ remote: server?.name }) };
     } catch (error) {
       if (!(error instanceof GitError) || way === "folder" || pushFailure(error).data.details?.[0]?.path === "/login") throw error;
