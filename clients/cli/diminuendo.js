@@ -51,9 +51,18 @@ function isTooOld() {
 
 async function run(program, args = []) {
   module.enableCompileCache?.();
-  const url = new URL(IS_CHECKOUT ? `${program}.${program === GATEWAY ? "js" : "ts"}` : `dist/${program}.js`, ROOT);
+  const url = await urlOf(program);
   process.argv = [process.execPath, fileURLToPath(url), ...args];
   return import(url.href);
+}
+
+async function urlOf(program) {
+  if (program.startsWith("clients/cli/")) {
+    const bundle = new URL(IS_CHECKOUT ? "clients/cli/dist/" : "dist/clients/cli/dist/", ROOT);
+    // A package has the command line only as a bundle. A checkout uses its own while the sources are unchanged.
+    if (!IS_CHECKOUT || (await import("../../packages/bundle/bundle.js")).isCurrent(bundle)) return new URL(`${program}.js`, bundle);
+  }
+  return new URL(IS_CHECKOUT ? `${program}.${program === GATEWAY ? "js" : "ts"}` : `dist/${program}.js`, ROOT);
 }
 
 function runElsewhere() {

@@ -3,8 +3,8 @@ import { fileURLToPath } from "node:url";
 import { traceSources } from "./stack-traces.js";
 
 /*
- * `npm run prepare` combines the modules of the gateway and of Concordance into a few files, which take less time and memory to
- * load. Written in JavaScript, so that a start from a bundle does not load the type stripper.
+ * `npm run prepare` combines the modules of the gateway, Concordance and the command line into a few files, which take less time
+ * and memory to load. Written in JavaScript, so that a start from a bundle does not load the type stripper.
  */
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));

@@ -1,6 +1,6 @@
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { appendFile, cp, mkdtemp, readFile, rm, symlink, utimes, writeFile } from "node:fs/promises";
+import { appendFile, cp, mkdir, mkdtemp, readFile, rm, symlink, utimes, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { text } from "node:stream/consumers";
@@ -88,4 +88,22 @@ test("a bundle is used until the content of a source changes", async () => {
   expect(isCurrent(module)).toBe(false);
   await rm(source);
   expect(isCurrent(module)).toBe(false);
+});
+
+test("the command of a checkout runs its bundle, and the sources after an edit", async () => {
+  const cli = join(folder, "checkout/clients/cli");
+  await cp(join(ROOT, "packages/bundle"), join(cli, "../../packages/bundle"), { recursive: true });
+  await cp(join(ROOT, "clients/cli/diminuendo.js"), join(cli, "diminuendo.js"));
+  await writeFile(join(cli, "chat.ts"), "console.log('source')");
+  const run = () => execFileSync(process.execPath, [join(cli, "diminuendo.js"), "chat"], { encoding: "utf8" });
+  expect(run()).toBe("source\n");
+
+  await mkdir(join(cli, "dist/clients/cli"), { recursive: true });
+  await writeFile(join(cli, "dist/clients/cli/chat.js"), "console.log('bundle')");
+  const digest = digestOf([relative(ROOT, join(cli, "chat.ts"))]);
+  await writeFile(join(cli, "dist/sources.json"), JSON.stringify({ sources: ["clients/cli/chat.ts"], digest }));
+  expect(run()).toBe("bundle\n");
+
+  await writeFile(join(cli, "chat.ts"), "console.log('edited')");
+  expect(run()).toBe("edited\n");
 });

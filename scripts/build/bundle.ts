@@ -104,6 +104,7 @@ async function combine(
   const transform = (code: string, id: string) => {
     // The files of a package change only with its version.
     if (id.startsWith(ROOT)) read.add(relative(ROOT, PACKAGE.exec(id)?.[0].concat("package.json") ?? id));
+    if (relative(ROOT, id) === bundle.index) return { code: withStaticImports(code), map: null };
     return code.includes("import.meta.url") ? { code: relocate(code, id, dir, [bundle]), map: null } : null;
   };
   const { output } = await build({
@@ -131,6 +132,13 @@ async function combine(
     },
   });
   return output;
+}
+
+/** Replaces dynamic imports, each of which would need its own file. Every line keeps its number. */
+function withStaticImports(code: string): string {
+  const imports: string[] = [];
+  const replace = (_: string, path: string) => `$module${imports.push(`import * as $module${imports.length} from ${path};`) - 1}`;
+  return code.replace(/\bimport\(("[^"]+")\)/g, replace) + imports.join("");
 }
 
 /** Replaces imports of built-in modules, which evaluate every lazy export: that of `node:http` alone loads all of `fetch`. */

@@ -5,7 +5,7 @@ export const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 
 /** Modules that are combined into a few files. Paths are relative to the repository. */
 export interface Bundle {
-  /** Output folder, two levels below the repository. */
+  /** Output folder. */
   readonly folder: URL;
   /** Modules for `useBundle`, which finds them by their file names. */
   readonly modules: readonly string[];
@@ -13,6 +13,8 @@ export interface Bundle {
   readonly stages: readonly string[];
   /** Patterns of processes and threads. Those of a group share files; one that is alone loads faster. */
   readonly programs: readonly (readonly string[])[];
+  /** A module that awaits all its dynamic imports when it loads. They are bundled like static ones. */
+  readonly index?: string;
   /** Packages that are bundled, with their dependencies. All others are loaded from `node_modules`. */
   readonly packages: RegExp;
 }
@@ -40,6 +42,16 @@ export const CONCORDANCE: Bundle = {
   packages: /./,
 };
 
+export const COMMAND_LINE: Bundle = {
+  folder: new URL("../../clients/cli/dist/", import.meta.url),
+  modules: [],
+  stages: [],
+  programs: [["clients/cli/main.ts", "clients/cli/chat.ts", "clients/cli/acp/main.ts"]],
+  index: "clients/cli/commands.ts",
+  // Those that every command loads.
+  packages: /^(diff|jsonc-parser|strip-json-comments)(\/|$)/,
+};
+
 /** Agents, clients and threads that tests start often. */
 export const TEST_PROGRAMS: Bundle = {
   folder: new URL("../dist/", import.meta.url),
@@ -49,16 +61,13 @@ export const TEST_PROGRAMS: Bundle = {
     ["server/agents/acp/testing/test-agent.ts"],
     ["conformance/agent/main.ts"],
     ["server/core/storage/testing/reusable-thread.ts"],
-    ["clients/cli/main.ts"],
-    ["clients/cli/chat.ts"],
-    ["clients/cli/acp/main.ts"],
     ["clients/typescript/conformance/driver.ts"],
   ],
   packages: GATEWAY.packages,
 };
 
 /** Bundles that checkouts and packages run. */
-export const PRODUCTS = [GATEWAY, CONCORDANCE];
+export const PRODUCTS = [GATEWAY, CONCORDANCE, COMMAND_LINE];
 
 export const BUNDLES = [...PRODUCTS, TEST_PROGRAMS];
 

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { expect } from "vitest";
 import { testWith } from "../../../scripts/test/needs.ts";
 import { COMMANDS } from "../commands.ts";
-import { UNBUNDLED_DIMINUENDO } from "../testing/bridge-process.ts";
+import { DIMINUENDO } from "../testing/bridge-process.ts";
 
 /** Returns the words that follow a prefix in the names of commands. */
 function wordsAfter(prefix: string): string[] {
@@ -13,7 +13,7 @@ const commandNamed = (wanted: string) => COMMANDS.find(({ name }) => name === wa
 const SESSION_COMMANDS = wordsAfter("sessions ");
 
 function script(shell: string): string {
-  return execFileSync(process.execPath, [UNBUNDLED_DIMINUENDO, "completion", shell], { encoding: "utf8" });
+  return execFileSync(process.execPath, [DIMINUENDO, "completion", shell], { encoding: "utf8" });
 }
 
 const BASH = script("bash");

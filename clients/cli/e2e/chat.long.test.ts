@@ -3,13 +3,11 @@ import { once } from "node:events";
 import { expect, onTestFinished, test } from "vitest";
 import type { DiminuendoClient } from "#sdk";
 import { testClient } from "#sdk/testing/test-client";
-import { programFile } from "../../../scripts/test/program.ts";
 import { type GatewayProcess, shareGateway } from "../../testing/gateway-process.ts";
 import { ScriptedGateway, SESSION_ID, TURN_ID } from "../../testing/scripted-gateway.ts";
 import { INITIAL_STATE, type RenderState, render } from "../chat/render.ts";
 import { plain } from "../style.ts";
-
-const CHAT = programFile("clients/cli/chat.ts");
+import { DIMINUENDO } from "../testing/bridge-process.ts";
 
 const sharedGateway = shareGateway();
 
@@ -22,7 +20,10 @@ class Chat {
   #changed = Promise.withResolvers<void>();
 
   constructor(args: string[], env: Record<string, string> = {}) {
-    const child = spawn(process.execPath, [CHAT, ...args], { env: { ...process.env, ...env }, stdio: ["pipe", "pipe", "pipe"] });
+    const child = spawn(process.execPath, [DIMINUENDO, "chat", ...args], {
+      env: { ...process.env, ...env },
+      stdio: ["pipe", "pipe", "pipe"],
+    });
     this.#child = child;
     this.exited = once(child, "close").then(([code]) => code as number | null);
     child.stdin?.on("error", () => undefined);

@@ -12,7 +12,7 @@ import { testAgentEntry } from "../../../server/agents/acp/testing/start-test-ag
 import { temporaryFolder } from "../../../server/test/fixtures/temporary-folder.ts";
 import { GatewayProcess, shareGateway } from "../../testing/gateway-process.ts";
 import { ScriptedHttpGateway } from "../../testing/scripted-http-gateway.ts";
-import { DIMINUENDO, UNBUNDLED_DIMINUENDO } from "../testing/bridge-process.ts";
+import { DIMINUENDO } from "../testing/bridge-process.ts";
 import { CommandProcess, type CommandResult } from "../testing/command-process.ts";
 
 const gateway = shareGateway();
@@ -36,7 +36,7 @@ test("run prints the answer and nothing else, and takes the prompt from a pipe",
 });
 
 test("run sends files with the prompt", async () => {
-  expect(await run("run", "Look", "--agent", "echo", "--name", "Attached", "--attach", UNBUNDLED_DIMINUENDO)).toMatchObject({
+  expect(await run("run", "Look", "--agent", "echo", "--name", "Attached", "--attach", DIMINUENDO)).toMatchObject({
     code: 0,
     errors: "",
   });

@@ -2,7 +2,7 @@ import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { expect, onTestFinished } from "vitest";
 import { testWith } from "../../../scripts/test/needs.ts";
-import { BridgeProcess, UNBUNDLED_DIMINUENDO } from "../testing/bridge-process.ts";
+import { BridgeProcess, DIMINUENDO } from "../testing/bridge-process.ts";
 import { oldNode } from "../testing/old-node.ts";
 import { ScriptedAcpGateway } from "../testing/scripted-acp-gateway.ts";
 
@@ -13,12 +13,12 @@ testWith("Node.js before 24")("an old Node.js hands over to the project's own, w
   const bridge = new BridgeProcess(gateway.url, { node: OLD ?? "" });
   await Promise.all([gateway.open(), bridge.ask("initialize", { protocolVersion: 1 })]);
   expect(await bridge.finish()).toBe(0);
-  expect(spawnSync(OLD ?? "", [UNBUNDLED_DIMINUENDO, "acp", "--nonsense"], { stdio: "ignore" }).status).toBe(2);
+  expect(spawnSync(OLD ?? "", [DIMINUENDO, "acp", "--nonsense"], { stdio: "ignore" }).status).toBe(2);
 });
 
 testWith("Node.js before 24").each(["SIGTERM", "SIGINT", "SIGHUP"] as const)("an old Node.js that gets %s passes it on", async (signal) => {
   const gateway = await ScriptedAcpGateway.start();
-  const child = spawn(OLD ?? "", [UNBUNDLED_DIMINUENDO, "acp", "--url", gateway.url], { stdio: ["pipe", "ignore", "ignore"] });
+  const child = spawn(OLD ?? "", [DIMINUENDO, "acp", "--url", gateway.url], { stdio: ["pipe", "ignore", "ignore"] });
   onTestFinished(() => {
     child.kill("SIGKILL");
   });

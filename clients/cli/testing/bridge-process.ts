@@ -3,15 +3,9 @@ import { once } from "node:events";
 import { StringDecoder } from "node:string_decoder";
 import { fileURLToPath } from "node:url";
 import { onTestFinished } from "vitest";
-import { isCurrent } from "../../../packages/bundle/bundle.js";
-import { TEST_PROGRAMS } from "../../../scripts/build/bundles.ts";
 
 /** The program that editors start. */
-export const UNBUNDLED_DIMINUENDO = fileURLToPath(new URL("../diminuendo.js", import.meta.url));
-/** The same program, which starts faster if the bundle is up to date. */
-export const DIMINUENDO = !isCurrent(TEST_PROGRAMS.folder)
-  ? UNBUNDLED_DIMINUENDO
-  : fileURLToPath(new URL("./bundled-diminuendo.js", import.meta.url));
+export const DIMINUENDO = fileURLToPath(new URL("../diminuendo.js", import.meta.url));
 
 /** A received JSON-RPC message. */
 export type Message = Record<string, unknown> & {
@@ -43,7 +37,7 @@ export class BridgeProcess {
   #changed = Promise.withResolvers<void>();
 
   constructor(url: string, { args = [], env = {}, node = process.execPath }: BridgeProcessOptions = {}) {
-    const child = spawn(node, [node === process.execPath ? DIMINUENDO : UNBUNDLED_DIMINUENDO, "acp", "--url", url, ...args], {
+    const child = spawn(node, [DIMINUENDO, "acp", "--url", url, ...args], {
       env: { ...process.env, DIMINUENDO_TOKEN: "", ...env },
       stdio: ["pipe", "pipe", "pipe"],
     });
