@@ -1,4 +1,4 @@
-# Runs Node.js in the image with the settings of server/core/config/memory.ts. Those of the user take precedence.
+# Runs Node.js for the image and for npm start, with the settings of server/core/config/memory.ts. Those of the user take precedence.
 export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX-2}"
 export MALLOC_MMAP_THRESHOLD_="${MALLOC_MMAP_THRESHOLD_-1048576}"
 export MALLOC_TRIM_THRESHOLD_="${MALLOC_TRIM_THRESHOLD_-1048576}"

@@ -2,6 +2,13 @@ const { enableCompileCache, flushCompileCache } = process.getBuiltinModule("node
 
 // Compiled code is kept from one start to the next; everything imported from here on profits.
 enableCompileCache();
+// The memory settings need a new process. That would lose a channel to the parent, and repeat preloads or an importing program.
+const isPlain = process.execArgv.length === 0 && !process.env.NODE_OPTIONS && !process.channel;
+if (isPlain && /\/server\/(serve\.js|main\.ts)$/.test(process.argv[1])) {
+  const { ALLOCATOR, HEAP_FLAGS } = await import("./core/config/memory.ts");
+  flushCompileCache();
+  process.execve?.(process.execPath, [process.execPath, ...HEAP_FLAGS, ...process.argv.slice(1)], { ...ALLOCATOR, ...process.env });
+}
 const { useBundle } = await import("../packages/bundle/bundle.js");
 const { start } = await import(useBundle(new URL("./dist/", import.meta.url), "start") ?? "./app/start.ts");
 await start();

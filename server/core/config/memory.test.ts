@@ -1,7 +1,8 @@
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
-import { dirname } from "node:path";
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
 import { ALLOCATOR, HEAP_FLAGS, heapFlagsBeside } from "./memory.ts";
 
 const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
@@ -16,6 +17,25 @@ test("npm start replaces its shell, so that signals reach the gateway, and the u
   const script = start.replace("server/serve.js", `-p 'process.ppid + " " + process.env.NODE_OPTIONS'`);
   const env = { PATH: dirname(process.execPath), NODE_OPTIONS: "--max-semi-space-size=32" };
   expect(execFileSync("/bin/sh", ["-c", script], { env }).toString()).toBe(`${process.pid} ${HEAP_FLAGS[0]} ${env.NODE_OPTIONS}\n`);
+});
+
+test("a gateway without options of Node.js applies the memory settings in the same process", async () => {
+  const cwd = await temporaryFolder();
+  for (const path of ["package.json", "server/serve.js", "server/core/config/memory.ts"]) {
+    cpSync(new URL(`../../../${path}`, import.meta.url), join(cwd, path));
+  }
+  mkdirSync(join(cwd, "packages/bundle"), { recursive: true });
+  const printing =
+    "const { ppid, execArgv, argv, env } = process; console.log(JSON.stringify({ ppid, execArgv, args: argv.slice(2), env }))";
+  writeFileSync(join(cwd, "packages/bundle/bundle.js"), `${printing}; process.exit()`);
+  writeFileSync(join(cwd, "importer.js"), 'import "./server/serve.js"');
+  const started = (args: string[], env = {}) => JSON.parse(execFileSync(process.execPath, args, { cwd, env, encoding: "utf8" }));
+  const own = { MALLOC_ARENA_MAX: "8" };
+  const expected = { ppid: process.pid, execArgv: HEAP_FLAGS, args: ["a"], env: { ...ALLOCATOR, ...own } };
+  expect(started(["server/serve.js", "a"], own)).toMatchObject(expected);
+  expect(started(["--no-warnings", "server/serve.js"]).execArgv).toEqual(["--no-warnings"]);
+  expect(started(["server/serve.js"], { NODE_OPTIONS: "--max-semi-space-size=32" }).execArgv).toEqual([]);
+  expect(started(["importer.js"]).execArgv).toEqual([]);
 });
 
 test("the image has the memory settings, and those of the user take precedence", () => {

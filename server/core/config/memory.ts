@@ -1,5 +1,6 @@
 /*
- * Settings of the gateway and its agent host that only work when a process starts. The image and the systemd unit repeat them.
+ * Settings of the gateway and its agent host that only work when a process starts. `serve.js` replaces its process to apply them.
+ * `scripts/start.sh` and the systemd unit repeat them, which saves that step.
  */
 
 /**
