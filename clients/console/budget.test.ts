@@ -1,21 +1,24 @@
-import { readdir, readFile, stat } from "node:fs/promises";
-import { gzipSync } from "node:zlib";
+import { readFile } from "node:fs/promises";
+import { brotliDecompressSync, gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
+import { ASSET_PACK, unpackAssets } from "../../server/transports/rest/pages/asset-pack.ts";
+import { BUILT_CONSOLE } from "../../server/transports/rest/pages/built-files.ts";
 
-const ASSETS = new URL("../../server/dist/console/assets/", import.meta.url);
+const { assets } = unpackAssets(await readFile(new URL(ASSET_PACK, BUILT_CONSOLE)));
+const contentOf = (name: string) => brotliDecompressSync(assets.get(name)?.brotli ?? "");
 const MAX_BYTES = 80 * 1024;
 
 /** Returns the scripts that are loaded with one, by name. */
 async function loadedWith(name: string, found = new Map<string, string>()): Promise<Map<string, string>> {
   if (found.has(name)) return found;
-  const code = await readFile(new URL(name, ASSETS), "utf8");
+  const code = contentOf(name).toString();
   found.set(name, code);
   for (const [, imported = ""] of code.matchAll(/(?:from|import)\s*"\.\/([^"]+)"/g)) await loadedWith(imported, found);
   return found;
 }
 
 test("the first page loads at most 80 KiB of compressed JavaScript, without colours, settings and operations", async () => {
-  const page = await readFile(new URL("../index.html", ASSETS), "utf8");
+  const page = await readFile(new URL("index.html", BUILT_CONSOLE), "utf8");
   const scripts = new Map<string, string>();
   for (const [, name = ""] of page.matchAll(/src="\/assets\/([^"]+\.js)"/g)) await loadedWith(name, scripts);
   const size = [...scripts.values()].reduce((sum, code) => sum + gzipSync(code, { level: 9 }).length, 0);
@@ -32,9 +35,9 @@ test("a review needs few scripts, and the pages of an account none of the consol
 });
 
 test("formulas and diagrams add at most 2 MiB to the package, and come with their licences", async () => {
-  const names = (await readdir(ASSETS)).filter((name) => /^(?:mermaid-|KaTeX_|typeset\.|draw-diagram\.)/.test(name));
-  const sizes = await Promise.all(names.map(async (name) => (await stat(new URL(name, ASSETS))).size));
+  const names = [...assets.keys()].filter((name) => /^(?:mermaid-|KaTeX_|typeset\.|draw-diagram\.)/.test(name));
+  const sizes = names.map((name) => contentOf(name).length);
   expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThanOrEqual(2 * 2 ** 20);
-  const licences = await readFile(new URL("../licenses.txt", ASSETS), "utf8");
+  const licences = await readFile(new URL("licenses.txt", BUILT_CONSOLE), "utf8");
   for (const name of ["## katex", "## mermaid", "## preact", "d3-shape"]) expect(licences).toContain(name);
 });

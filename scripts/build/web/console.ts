@@ -1,6 +1,8 @@
 import { globSync, readdirSync, readFileSync } from "node:fs";
-import { join, relative } from "node:path";
+import { basename, join, relative } from "node:path";
 import { build, type InlineConfig, type Plugin } from "vite";
+import { contentTypeOf } from "../../../server/transports/http/content-type.ts";
+import { ASSET_PACK, packAssets } from "../../../server/transports/rest/pages/asset-pack.ts";
 import { ROOT } from "../bundles.ts";
 
 const SOURCE = join(ROOT, "clients/console");
@@ -12,6 +14,7 @@ const OTHER_SOURCES = [
   "clients/console/public/assets/*",
   "clients/console/src/**/*.css",
   "scripts/build/web/console.ts",
+  "server/transports/{http/content-type,rest/pages/asset-pack}.ts",
   "tsconfig.json",
 ];
 
@@ -38,8 +41,20 @@ export async function buildConsole(): Promise<{ files: Map<string, string | Uint
   const files = new Map([...(await bundled(PAGES, sources)), ...(await bundled(SERVICE_WORKER, sources))]);
   const assets = join(SOURCE, "public/assets");
   for (const name of readdirSync(assets)) files.set(`assets/${name}`, readFileSync(join(assets, name)));
+  files.set(ASSET_PACK, await takeAssets(files));
   const licences = [Buffer.from(files.get("licenses.txt") ?? ""), ...NOTICES.map((path) => readFileSync(join(ROOT, path)))];
   return { files: files.set("licenses.txt", licences.join("\n\n")), sources };
+}
+
+/** Removes the folder `assets` from some files, and returns it as a pack. */
+async function takeAssets(files: Map<string, string | Uint8Array>): Promise<Buffer> {
+  const assets = [];
+  for (const [path, content] of files) {
+    if (!path.startsWith("assets/")) continue;
+    files.delete(path);
+    assets.push({ name: basename(path), contentType: await contentTypeOf(path), content });
+  }
+  return packAssets(assets.sort((one, other) => (one.name < other.name ? -1 : 1)));
 }
 
 /** Returns the files of a bundle. @param sources collects the modules of the repository that it contains */

@@ -1,24 +1,21 @@
 import { createHash } from "node:crypto";
-import { readdir, readFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { promisify } from "node:util";
-import { brotliCompress, constants, gzip } from "node:zlib";
+import { brotliDecompress, gzip } from "node:zlib";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { CONSOLE_PATHS } from "../../../../generated/gateway/console-paths.ts";
 import type { SignInMethods } from "../../../../generated/gateway/types.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { escapedHtml } from "../../../core/util/escaping.ts";
 import { CONSENT_PAGE } from "../../../identity/provider/protocol.ts";
-import { contentTypeOf } from "../../http/content-type.ts";
 import type { ReverseProxies } from "../../http/reverse-proxies.ts";
 import { unknownPathError } from "../../http/send-problem.ts";
+import { ASSET_PACK, type AssetPack, type PackedAsset, unpackAssets } from "./asset-pack.ts";
 import { BUILT_CONSOLE, warnIfOutdated } from "./built-files.ts";
 import { sendWelcome } from "./welcome.ts";
 
-const ASSETS = new URL("assets/", BUILT_CONSOLE);
 /** Start of the addresses within the page. */
 const PAGE_ADDRESS = /(?<=\s[\w-]+=")\/(?!\/)/g;
-/** Length of the version in addresses, in hexadecimal digits. */
-const VERSION_LENGTH = 16;
 /** Script of each page. During a rolling upgrade, the page and its assets can come from gateways of different versions. */
 const RETRY_SCRIPT = `addEventListener("error", ({ target }) => {
   if (!target.matches?.("script, [rel=stylesheet]")) return;
@@ -28,11 +25,6 @@ const RETRY_SCRIPT = `addEventListener("error", ({ target }) => {
   });
 }, true);`;
 const RETRY_HASH = createHash("sha256").update(RETRY_SCRIPT).digest("base64");
-const COMPRESS = {
-  // Higher qualities take many times as long and save 3 %.
-  br: (content: Buffer) => brotli(content, { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } }),
-  gzip: promisify<Buffer, Buffer>(gzip),
-};
 
 export interface ConsoleOptions {
   readonly logger: Logger;
@@ -133,54 +125,30 @@ function policy(signIn: SignInMethods | null, frameSource: string | null): strin
   ].join("; ");
 }
 
-/** A file that the page loads. */
-interface ConsoleAsset {
-  readonly contentType: string;
-  readonly content: Buffer;
-  /** The compressed content by encoding. Compressed on first use. */
-  readonly compressed: Map<Encoding, Promise<Buffer>>;
-}
-
 /** Pages of the console: the console itself, and the pages for accounts at the gateway. */
 type PageName = "index" | "account";
 
-type Encoding = keyof typeof COMPRESS;
-
-const brotli = promisify(brotliCompress);
-
 /**
  * The files of the web console. They are small, so that all of them are kept in memory. `@fastify/static` and `@fastify/send` read the
- * disk for each request, so after a new build they would send other content under an address that browsers keep forever. They also do not
- * compress.
+ * disk for each request, so after a new build they would send other content under an address that browsers keep forever.
  */
 class ConsoleFiles {
   readonly #pages: Readonly<Record<PageName, string>>;
   /** Script that shows the notifications of the page. */
   readonly serviceWorker: string;
-  readonly #assets: ReadonlyMap<string, ConsoleAsset>;
-  /** Hash of all assets. It is part of their addresses, so that browsers may keep them forever. */
-  readonly #version: string;
+  readonly #pack: AssetPack;
 
-  private constructor(pages: Readonly<Record<PageName, string>>, serviceWorker: string, assets: ReadonlyMap<string, ConsoleAsset>) {
-    const hash = createHash("sha256");
-    for (const [name, { content }] of assets) hash.update(`${name}\n${content.length}\n`).update(content);
+  private constructor(pages: Readonly<Record<PageName, string>>, serviceWorker: string, pack: AssetPack) {
     this.#pages = pages;
     this.serviceWorker = serviceWorker;
-    this.#assets = assets;
-    this.#version = hash.digest("hex").slice(0, VERSION_LENGTH);
+    this.#pack = pack;
   }
 
   static async load(): Promise<ConsoleFiles> {
     const contentOf = (name: string) => readFile(new URL(name, BUILT_CONSOLE), "utf8");
-    const names = (await readdir(ASSETS)).sort();
-    const assets = await Promise.all(
-      names.map(async (name): Promise<[string, ConsoleAsset]> => {
-        const contentType = await contentTypeOf(name);
-        return [name, { contentType, content: await readFile(new URL(name, ASSETS)), compressed: new Map() }];
-      }),
-    );
+    const pack = unpackAssets(await readFile(new URL(ASSET_PACK, BUILT_CONSOLE)));
     const pages = { index: await contentOf("index.html"), account: await contentOf("account.html") };
-    return new ConsoleFiles(pages, await contentOf("service-worker.js"), new Map(assets));
+    return new ConsoleFiles(pages, await contentOf("service-worker.js"), pack);
   }
 
   /** Returns a page. @param root prefix of links to the gateway's own paths; ends with a slash */
@@ -188,24 +156,26 @@ class ConsoleFiles {
     return this.#pages[name]
       .replace("<title>", `<script>${RETRY_SCRIPT}</script>\n<title>`)
       .replaceAll(PAGE_ADDRESS, root)
-      .replaceAll(`="${root}assets/`, `="${root}assets/${this.#version}/`);
+      .replaceAll(`="${root}assets/`, `="${root}assets/${this.#pack.version}/`);
   }
 
   /** Returns an asset by its address below `/assets/`; undefined if there is none, or only one of another version. */
-  asset(address: string): ConsoleAsset | undefined {
+  asset(address: string): PackedAsset | undefined {
     const [version, name = ""] = address.split("/", 2);
-    return version === this.#version && address === `${version}/${name}` ? this.#assets.get(name) : undefined;
+    return version === this.#pack.version && address === `${version}/${name}` ? this.#pack.assets.get(name) : undefined;
   }
 }
 
+/** Other encodings of the assets, from their first use on. Browsers accept Brotli only over HTTPS and on `localhost`. */
+const CONVERTED = { gzip: new WeakMap<Buffer, Promise<Buffer>>(), none: new WeakMap<Buffer, Promise<Buffer>>() };
+
 /** Returns the content of an asset in the best encoding that a client accepts. */
-async function encodeAsset(asset: ConsoleAsset, accepted: string): Promise<{ encoding: Encoding | null; content: Buffer }> {
-  const encoding = (["br", "gzip"] as const).find((name) =>
-    new RegExp(`\\b${name}\\b(?!\\s*;\\s*q=0(?:\\.0*)?\\s*(?:,|$))`).test(accepted),
-  );
-  if (encoding === undefined) return { encoding: null, content: asset.content };
-  const { compressed, content } = asset;
-  const ready = compressed.get(encoding) ?? COMPRESS[encoding](content);
-  compressed.set(encoding, ready);
-  return { encoding, content: await ready };
+async function encodeAsset({ brotli }: PackedAsset, accepted: string): Promise<{ encoding: string | null; content: Buffer }> {
+  const encoding =
+    (["br", "gzip"] as const).find((name) => new RegExp(`\\b${name}\\b(?!\\s*;\\s*q=0(?:\\.0*)?\\s*(?:,|$))`).test(accepted)) ?? null;
+  if (encoding === "br") return { encoding, content: brotli };
+  const converted = CONVERTED[encoding ?? "none"];
+  const content = converted.get(brotli) ?? promisify(brotliDecompress)(brotli).then((plain) => (encoding ? promisify(gzip)(plain) : plain));
+  converted.set(brotli, content);
+  return { encoding, content: await content };
 }
