@@ -17,6 +17,8 @@ const PROGRAMS = new Map([
 ]);
 /** JavaScript also in a checkout, so that the gateway does not keep the type stripper in memory. */
 const GATEWAY = "server/serve";
+/** The program that opens a repository. It is part of the gateway's bundle. */
+const OPEN = "server/app/commands/open/main";
 
 const ROOT = new URL("../../", import.meta.url);
 /** A checkout runs the TypeScript sources. A package runs compiled files, as Node.js runs no TypeScript below node_modules. */
@@ -57,8 +59,9 @@ async function run(program, args = []) {
 }
 
 async function urlOf(program) {
-  if (program.startsWith("clients/cli/")) {
-    const bundle = new URL(IS_CHECKOUT ? "clients/cli/dist/" : "dist/clients/cli/dist/", ROOT);
+  const folder = program.startsWith("clients/cli/") ? "clients/cli/dist/" : program === OPEN ? "server/dist/" : null;
+  if (folder !== null) {
+    const bundle = new URL(IS_CHECKOUT ? folder : `dist/${folder}`, ROOT);
     // A package has the command line only as a bundle. A checkout uses its own while the sources are unchanged.
     if (!IS_CHECKOUT || (await import("../../packages/bundle/bundle.js")).isCurrent(bundle)) return new URL(`${program}.js`, bundle);
   }

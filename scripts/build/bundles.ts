@@ -28,6 +28,7 @@ export const GATEWAY: Bundle = {
     ["server/core/storage/reader.worker.ts"],
     ["server/sessions/hosting/host-entry.js", "server/cluster/guard/guarded-host-entry.js"],
     ["server/identity/provider/main.ts"],
+    ["server/app/commands/open/main.ts"],
     ["server/**/*.worker.ts"],
   ],
   packages:

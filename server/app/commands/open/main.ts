@@ -13,8 +13,6 @@ import type {
   SessionActivity,
   SetupProposal,
 } from "../../../../generated/gateway/types.ts";
-import { directFetch } from "../../../../packages/network/fetch.ts";
-import { isOwnPort, readSocketTable } from "../../../../packages/network/tcp-sockets.ts";
 import { trustText } from "../../../../packages/project-setup/trust-text.ts";
 import { wrapMessage } from "../../../../packages/strings/wrap-text.ts";
 import { PROGRAMS } from "../../../agents/agent-programs.ts";
@@ -30,6 +28,7 @@ import { ownerKey } from "../../../transports/http/owner-gate.ts";
 import { EXIT_FAILURE, NEEDS_WSL } from "../../bootstrap.ts";
 import { readGateway } from "../../gateway-process.ts";
 import { CommandFailure, expectWritable, explain } from "../command-failure.ts";
+import { listAll, request, send, withJson } from "./gateway-requests.ts";
 import { ensureGateway, installedAgents, namedOrigins, stopGateway } from "./local-gateway.ts";
 import {
   describeSandbox,
@@ -43,7 +42,6 @@ import {
 import { withoutProject } from "./shell-environment.ts";
 import { isAnsweredYes } from "./terminal-question.ts";
 
-const REQUEST_MS = 60_000;
 const PROGRESS_MS = 1_000;
 
 // `diminuendo` has changed to the top folder of the repository, and has set these variables. A DATA_DIR is the user's own.
@@ -131,7 +129,7 @@ async function isAcceptedHere(url: string): Promise<boolean> {
 
 /** Reports why a running gateway cannot work, for example because an update has replaced its files. */
 async function reportFailedChecks(url: string): Promise<void> {
-  const { checks = [] } = (await (await send(`${url}/ready`)).json()) as Partial<Readiness>;
+  const { checks = [] } = (await send<Partial<Readiness>>(`${url}/ready`)).body;
   for (const { required, reason } of checks) if (required && reason !== undefined) print(reason);
 }
 
@@ -167,15 +165,6 @@ async function followInstallation(started: ProgramInstallation, read: () => Prom
   }
   if (process.stdout.isTTY) process.stdout.clearLine(0);
   if (installation !== undefined) print(installation.message);
-}
-
-/** The record of a gateway that is restarting or shutting down names a port that anybody can take. */
-async function expectOwnPort(url: string): Promise<void> {
-  if (isOwnPort(await readSocketTable(), Number(new URL(url).port || 80))) return;
-  const needs = "To recognize your programs, the gateway needs /proc/net/tcp, which WSL 1 lacks, or lsof.";
-  throw new CommandFailure(
-    `No program of yours is found to listen at ${new URL(url).origin}. Run diminuendo stop, and try again. ${needs}`,
-  );
 }
 
 /**
@@ -218,30 +207,6 @@ async function register(url: string, location: string): Promise<Repository> {
     if (known === undefined) throw error;
     return known;
   }
-}
-
-async function listAll<Item>(url: string, cursor?: string): Promise<Item[]> {
-  const query = cursor === undefined ? "" : `?${new URLSearchParams({ cursor })}`;
-  const { items, nextCursor } = await request<{ items: Item[]; nextCursor?: string | null }>(url + query);
-  return nextCursor ? [...items, ...(await listAll<Item>(url, nextCursor))] : items;
-}
-
-function withJson(method: string, body: unknown): RequestInit {
-  return { method, headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
-}
-
-async function send(url: string, init?: RequestInit): Promise<Response> {
-  await expectOwnPort(url);
-  return directFetch(url, { ...init, signal: AbortSignal.timeout(REQUEST_MS) }).catch(() => {
-    throw new CommandFailure("The gateway does not answer. Run diminuendo stop, and try again.");
-  });
-}
-
-async function request<Body>(url: string, init?: RequestInit): Promise<Body> {
-  const response = await send(url, init);
-  const body = (await response.json()) as Body & { detail?: string };
-  if (!response.ok) throw new CommandFailure(body.detail ?? `The gateway has answered with status ${response.status}.`);
-  return body;
 }
 
 function print(line: string): void {
