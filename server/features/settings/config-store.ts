@@ -38,10 +38,16 @@ export class ConfigStore {
   #open: OpenStore | null = null;
   #own: OwnConcordance | null = null;
   readonly #gate = new CallGate();
+  readonly #opens = Promise.withResolvers<void>();
   #isClosed = false;
 
   constructor(options: ConfigStoreOptions) {
     this.#options = options;
+  }
+
+  /** Resolves when the first use has opened the store. */
+  get whenOpen(): Promise<void> {
+    return this.#opens.promise;
   }
 
   /** Returns the configuration of a tenant. @throws GatewayError CONFIG_UNAVAILABLE, SHUTTING_DOWN */
@@ -60,7 +66,7 @@ export class ConfigStore {
   /** Returns false if the store has not been created yet, and therefore has no entries. */
   async mayHaveEntries(): Promise<boolean> {
     if (this.#opening !== null || !this.#isEmbedded) return true;
-    return !(await isMissing(true, this.#ownFolder));
+    return !(await isMissing(true, this.#ownFolder)) || this.#opening !== null;
   }
 
   /**
@@ -127,6 +133,7 @@ export class ConfigStore {
     const connect = await this.#connector();
     if (this.#isClosed) throw unavailable();
     this.#open = new OpenStore({ connect, gateways, now, logger, recorder });
+    this.#opens.resolve();
     return this.#open;
   }
 

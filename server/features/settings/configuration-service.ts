@@ -40,6 +40,7 @@ export const GATEWAY_ACTOR = "gateway";
 export class ConfigurationService implements ConfigMethods<ConfigCaller> {
   readonly #options: ConfigurationServiceOptions;
   readonly #register = new SubscriptionRegister();
+  #startingDeferred: Promise<void> | undefined;
 
   constructor(options: ConfigurationServiceOptions) {
     this.#options = options;
@@ -86,6 +87,7 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
   async list(params: ConfigListReceived, { membership }: ConfigCaller): Promise<ConfigPage> {
     const { prefix, limit, cursor } = params;
     const { namespace } = await this.#find(params, membership, "read");
+    if (cursor === undefined && !(await this.#options.store.mayHaveEntries())) return { items: [], revision: 0 };
     const tenant = await this.#options.store.tenant(membership.tenantId);
     const { items, revision, nextCursor } = await tenant.list(namespace, { prefix, limit, ...(cursor === undefined ? {} : { cursor }) });
     const page = { items: items.map(({ key, value, version }) => ({ key, value, version })), revision };
@@ -118,8 +120,12 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
 
   async subscribe(params: ConfigSubscribeReceived, caller: ConfigCaller) {
     const resolved = await this.#find(params, caller.membership, "read");
-    const { subscriptions } = await this.#options.store.tenant(caller.membership.tenantId);
-    const revision = await this.#register.subscribe(subscriptions, resolved, caller, params.since);
+    const { store } = this.#options;
+    // Each page of the console subscribes, which must not start a process for a store without entries.
+    const revision =
+      !params.since && !(await store.mayHaveEntries())
+        ? this.#defer(resolved, caller)
+        : await this.#register.subscribe((await store.tenant(caller.membership.tenantId)).subscriptions, resolved, caller, params.since);
     return revision === null ? { subscribed: false } : { subscribed: true, revision };
   }
 
@@ -171,6 +177,13 @@ export class ConfigurationService implements ConfigMethods<ConfigCaller> {
     } catch (error) {
       logger.warn({ tenantId, sessionId, error }, "failed to remove the configuration of a deleted session");
     }
+  }
+
+  #defer(resolved: ResolvedScope, caller: ConfigCaller): number | null {
+    const { store, logger } = this.#options;
+    const tenantOf = async (tenantId: string) => (await store.tenant(tenantId)).subscriptions;
+    this.#startingDeferred ??= store.whenOpen.then(() => this.#register.startDeferred(tenantOf, logger));
+    return this.#register.defer(resolved, caller);
   }
 
   /**

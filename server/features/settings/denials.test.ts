@@ -49,7 +49,11 @@ test.each([
   ["batch", true],
 ] as const)("config/%s reaches no hidden session, and is a change: %s", async (method, isChange) => {
   const findFor = async ({ userId }: Member) => (userId === "bob" ? {} : Promise.reject(sessionNotFound(ID)));
-  const service = new ConfigurationService({ store: stub({ tenant: pass }), sessions: stub({ findFor }), logger: testLog() });
+  const service = new ConfigurationService({
+    store: stub({ tenant: pass, mayHaveEntries: pass }),
+    sessions: stub({ findFor }),
+    logger: testLog(),
+  });
   const call = (membership: Member, key = "a") => {
     const operations = [
       { op: "set", scope: "user", key: "a" },
@@ -76,7 +80,7 @@ test("a restriction ends only the subscriptions to its session, of those who los
     ) => keep(`${membership.userId} ${target.scope}`),
     end: (_namespace: string, name: string) => ended.push(name),
   };
-  const store = stub({ tenant: async () => ({ subscriptions }) });
+  const store = stub({ mayHaveEntries: async () => true, tenant: async () => ({ subscriptions }) });
   const service = new ConfigurationService({ store, sessions: { findFor: async () => ({}) }, logger: testLog() });
   for (const userId of ["ada", "bob", "eve"]) {
     const caller = { membership: new Member(userId, "acme", "", "member"), subscriber: { notify: () => undefined } };

@@ -12,7 +12,7 @@ export interface CatchUpOptions extends Pick<ModuleContext, "logger"> {
 }
 
 /** Delay before a failed read is retried, in ms. */
-const AGAIN_MS = 1000;
+export const AGAIN_MS = 1000;
 
 /** Sends a subscription the changes since a revision until it can go live. */
 export class CatchUp {

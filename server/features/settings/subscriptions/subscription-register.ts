@@ -1,16 +1,20 @@
+import { setTimeout as delay } from "node:timers/promises";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
+import type { Logger } from "../../../core/observability/logger.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
 import type { ConfigCaller, ConfigSubscriber } from "../config-caller.ts";
 import type { ResolvedScope } from "../scopes.ts";
+import { AGAIN_MS } from "./catch-up.ts";
 import type { Subscription } from "./subscription.ts";
 import type { TenantSubscriptions } from "./tenant-subscriptions.ts";
 
 /** Subscription of a connection to one namespace. */
 interface Registered {
-  readonly tenant: TenantSubscriptions;
   readonly userId: string;
   /** Null until it is established. */
-  subscription: Subscription | null;
+  established: { readonly tenant: TenantSubscriptions; readonly subscription: Subscription } | null;
+  /** The call that was confirmed before the store existed, until the subscription is established. */
+  deferred: { readonly resolved: ResolvedScope; readonly caller: ConfigCaller } | null;
   /** Resolves when the previous call has finished: calls for a namespace run one after the other. */
   turn: Promise<unknown>;
   /** Number of unfinished calls. */
@@ -36,16 +40,41 @@ export class SubscriptionRegister {
     const { subscriber } = caller;
     const { namespace } = resolved;
     if (this.#left.has(subscriber)) return null;
-    const registered = this.#enter(caller, namespace, tenant);
+    const registered = this.#enter(caller, namespace);
     registered.calls += 1;
-    const call = registered.turn.then(() => this.#begin(registered, resolved, caller, since));
+    const call = registered.turn.then(() => this.#begin(registered, tenant, resolved, caller, since));
     registered.turn = call.catch(() => undefined);
     try {
       return await call;
     } finally {
       registered.calls -= 1;
-      if (registered.calls === 0 && registered.subscription === null && !registered.isOver) this.#forget(subscriber, namespace);
+      const { calls, established, deferred, isOver } = registered;
+      if (calls === 0 && established === null && deferred === null && !isOver) this.#forget(subscriber, namespace);
     }
+  }
+
+  /** Like `subscribe`, for a store that does not exist yet. After `startDeferred`, the connection gets every change from the first on. */
+  defer(resolved: ResolvedScope, caller: ConfigCaller): 0 | null {
+    if (this.#left.has(caller.subscriber)) return null;
+    this.#enter(caller, resolved.namespace).deferred = { resolved, caller };
+    return 0;
+  }
+
+  /** Establishes the deferred subscriptions. Retries each until it succeeds or ends, because its call can no longer fail. */
+  startDeferred(tenantOf: (tenantId: string) => Promise<TenantSubscriptions>, logger: Logger): void {
+    const start = async (registered: Registered) => {
+      while (registered.deferred !== null) {
+        const { resolved, caller } = registered.deferred;
+        try {
+          const tenant = await tenantOf(caller.membership.tenantId);
+          if (!registered.isOver) await this.subscribe(tenant, resolved, caller);
+        } catch (error) {
+          logger.warn({ error }, "failed to start a subscription, retrying");
+          await delay(AGAIN_MS, undefined, { ref: false });
+        }
+      }
+    };
+    for (const own of this.#connections.values()) for (const registered of own.values()) void start(registered);
   }
 
   /** Ends a subscription, even if it is not established yet. Returns false if there was none. */
@@ -72,20 +101,29 @@ export class SubscriptionRegister {
     this.#connections.delete(subscriber);
   }
 
-  async #begin(registered: Registered, resolved: ResolvedScope, caller: ConfigCaller, since?: number): Promise<number | null> {
-    const { tenant, isOver, subscription: before } = registered;
+  async #begin(
+    registered: Registered,
+    tenant: TenantSubscriptions,
+    resolved: ResolvedScope,
+    caller: ConfigCaller,
+    since?: number,
+  ): Promise<number | null> {
+    const { isOver, established: before } = registered;
     if (isOver) return null;
     // A live subscription has sent everything up to this revision. One that still catches up has not.
-    if (before !== null && since === undefined) return before.isLive ? tenant.position : 0;
-    return tenant.begin(resolved, caller, since, (subscription) => {
+    if (before !== null && since === undefined) return before.subscription.isLive ? before.tenant.position : 0;
+    const start = since ?? (registered.deferred === null ? undefined : "first");
+    const revision = await tenant.begin(resolved, caller, start, (subscription) => {
       if (registered.isOver) return false;
-      if (before !== null) tenant.end(resolved.namespace, before);
-      registered.subscription = subscription;
+      before?.tenant.end(resolved.namespace, before.subscription);
+      registered.established = { tenant, subscription };
+      registered.deferred = null;
       return true;
     });
+    return start === "first" && revision !== null ? 0 : revision;
   }
 
-  #enter({ subscriber, membership: { userId } }: ConfigCaller, namespace: string, tenant: TenantSubscriptions): Registered {
+  #enter({ subscriber, membership: { userId } }: ConfigCaller, namespace: string): Registered {
     const own = this.#connections.get(subscriber) ?? new Map<string, Registered>();
     let registered = own.get(namespace);
     if (registered === undefined) {
@@ -95,7 +133,7 @@ export class SubscriptionRegister {
           `The connection has reached the limit of ${LIMITS.configSubscriptions} subscriptions. End one first.`,
         );
       }
-      registered = { tenant, userId, subscription: null, turn: Promise.resolve(), calls: 0, isOver: false };
+      registered = { userId, established: null, deferred: null, turn: Promise.resolve(), calls: 0, isOver: false };
       own.set(namespace, registered);
       this.#connections.set(subscriber, own);
     }
@@ -103,10 +141,11 @@ export class SubscriptionRegister {
   }
 
   #end(namespace: string, registered: Registered): void {
-    const { tenant, subscription } = registered;
+    const { established } = registered;
     registered.isOver = true;
-    if (subscription !== null) tenant.end(namespace, subscription);
-    registered.subscription = null;
+    established?.tenant.end(namespace, established.subscription);
+    registered.established = null;
+    registered.deferred = null;
   }
 
   #forget(subscriber: ConfigSubscriber, namespace: string): void {

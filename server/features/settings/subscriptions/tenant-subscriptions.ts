@@ -43,6 +43,7 @@ export class TenantSubscriptions {
   /**
    * Starts a subscription.
    *
+   * @param start the revision after which changes are sent. `first` sends all, or the current entries after a compaction.
    * @param claim called before the first change is sent; returns false if the subscription is no longer wanted
    * @returns the subscription, and the revision that `config/subscribe` promises; null if it is no longer wanted
    * @throws GatewayError COMPACTED, CONFIG_UNAVAILABLE
@@ -50,7 +51,7 @@ export class TenantSubscriptions {
   async begin(
     { namespace, target, readPermission }: ResolvedScope,
     { membership, subscriber }: ConfigCaller,
-    since: number | undefined,
+    start: number | "first" | undefined,
     claim: (subscription: Subscription) => boolean,
   ): Promise<number | null> {
     const { client } = this.#options;
@@ -61,7 +62,9 @@ export class TenantSubscriptions {
     try {
       await inTime(this.#options.watch().opened);
       await watched.seeded();
-      const catchUp = await this.#missed(watched, subscription, since);
+      const since = start === "first" ? 0 : start;
+      const catchUp =
+        start === "first" ? new CatchUp(this.#options, watched, subscription, 0) : await this.#missed(watched, subscription, since);
       const revision = Math.max(this.#options.watch().position, catchUp === null ? (since ?? 0) : 0);
       if (!claim(subscription)) {
         this.end(namespace, subscription);
