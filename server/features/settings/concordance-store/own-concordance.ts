@@ -1,9 +1,9 @@
 import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { get } from "node:http";
 import { createInterface } from "node:readline";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { directFetch } from "../../../../packages/network/fetch.ts";
 import type { ModuleContext } from "../../../core/modules/module.ts";
 import type { Logger } from "../../../core/observability/logger.ts";
 import { parsedRecord } from "../../../core/util/json.ts";
@@ -93,10 +93,12 @@ export class OwnConcordance {
   /** Waits until the node has a leader: a node that only listens would delay calls. */
   async #resolveWhenReady(address: string): Promise<void> {
     const signal = this.#process.closing;
+    // `fetch` would stay in memory. The global agent may use a proxy.
     const isReady = () =>
-      directFetch(`http://${address}/api/v1/ready`, { signal })
-        .then(({ ok }) => ok)
-        .catch(() => false);
+      new Promise<boolean>((resolve) => {
+        const request = get(`http://${address}/api/v1/ready`, { signal, agent: false });
+        request.on("response", (response) => resolve(response.resume().statusCode === 200)).on("error", () => resolve(false));
+      });
     while (!signal.aborted && !(await isReady())) await delay(READY_PAUSE_MS, undefined, { ref: false });
     this.#listening.resolve(address);
   }
