@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
-import { afterAll, expect, test } from "vitest";
+import { join } from "node:path";
+import { afterAll, expect, onTestFinished, test } from "vitest";
 import { oldNode } from "../../clients/cli/testing/old-node.ts";
 import { ownVersion } from "../../server/core/util/own-version.ts";
 import { testWith } from "../test/needs.ts";
@@ -13,6 +14,19 @@ afterAll(() => installed[Symbol.asyncDispose]());
 
 test("every command of the installed package works", async () => {
   await expectUsable(installed, process.execPath);
+});
+
+test("the command opens a repository, and the page gets its script", async () => {
+  const [cwd, HOME] = [join(installed.project, "repository"), join(installed.project, "home")];
+  const env = { PATH: "/usr/bin:/bin", HOME, BROWSER: "none", DIMINUENDO_PORT: "0" };
+  const run = (word: string) => spawnSync(process.execPath, [installed.command("diminuendo"), word], { cwd, env, encoding: "utf8" });
+  spawnSync("git", ["init", "-q", cwd]);
+  onTestFinished(() => void run("stop"));
+  const { stdout, stderr, status } = run("--no-sandbox");
+  expect([status, stderr]).toEqual([0, ""]);
+  const page = /^Open (\S+)/m.exec(stdout)?.[1] ?? "";
+  const script = /src="([^"]+\.js)"/.exec(await (await fetch(page)).text())?.[1] ?? "";
+  expect((await fetch(new URL(script, page))).headers.get("content-type")).toContain("javascript");
 });
 
 test("start explains its options, and rejects others", () => {
