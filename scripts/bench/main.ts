@@ -1,18 +1,17 @@
 import { existsSync, statfsSync } from "node:fs";
 import { readdir, writeFile } from "node:fs/promises";
-import { constants, cpus, totalmem } from "node:os";
+import { constants, cpus, tmpdir, totalmem } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { orElse } from "../../server/agents/process/process-table.ts";
 import { updateBundle } from "../build/bundle.ts";
 import { CONCORDANCE, GATEWAY } from "../build/bundles.ts";
 import { updateWebFolder, WEB_FOLDERS } from "../build/web/update.ts";
-import { CHECKOUT } from "./gateway-process.ts";
 import { type Options, parseOptions } from "./options.ts";
+import { startIdleProcesses } from "./processes.ts";
 import { hasFailed, type RowResult, secondsSince } from "./result.ts";
 import { runRow } from "./run-row.ts";
-import { lines, table } from "./table.ts";
-import { installCommit, RELEASES, releaseOf } from "./whole/baseline.ts";
+import { baselineTable, lines, table } from "./table.ts";
 
 /*
  * Runs rows of the benchmark, and prints their figures. docs/reference/benchmarks.md has the options and the method.
@@ -21,16 +20,16 @@ import { installCommit, RELEASES, releaseOf } from "./whole/baseline.ts";
 const ROWS = fileURLToPath(new URL("rows/", import.meta.url));
 /** Row that works in memory if there is room. A disk can take minutes to remove its 270,000 files, and is slower afterwards. */
 const IN_MEMORY = { row: "large-repository", folder: "/dev/shm", bytes: 3 * 2 ** 30 };
+/** Rows that work in another folder, because CloudCLI accepts no project below `/tmp`. */
+const WITH_CLOUDCLI = { rows: ["start", "session"], folder: "/var/tmp" };
 
 const { rows, baseline, json, minutes, tiny } = await readOptions().catch((error: Error) => exitWithUsage(error.message));
-const compared = new Map<string, Awaited<ReturnType<typeof findBaseline>>>();
-for (const [release, names] of Map.groupBy(rows, releaseOf)) compared.set(release, await findBaseline(release, names));
+const missing = baseline && ["server/serve.js", "node_modules"].find((path) => !existsSync(join(baseline, path)));
+if (missing) exitWithUsage(`--baseline must name an installed checkout, but "${baseline}" has no ${missing}.`);
 // Measure what `npm ci` installs, even if the sources have changed since.
 await Promise.all([...[GATEWAY, CONCORDANCE].map(updateBundle), ...WEB_FOLDERS.map(updateWebFolder)]);
-const notes = [
-  ...new Set(compared.values().map(({ note }) => note)),
-  ...(tiny ? ["With --tiny, the figures only show that the rows run."] : []),
-];
+const notes = tiny ? ["With --tiny, the figures only show that the rows run."] : [];
+await startIdleProcesses();
 const interruption = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
   process.on(signal, () => {
@@ -54,7 +53,7 @@ const machine = {
   memoryGiB: Math.round(totalmem() / 2 ** 30),
   node: process.version,
 };
-console.log([table(machine, results), ...notes].join("\n\n"));
+console.log([table(machine, results), ...(baseline ? [baselineTable(results)] : []), ...notes].join("\n\n"));
 if (json !== undefined) await writeFile(json, `${JSON.stringify({ machine, notes, results }, null, 2)}\n`);
 
 /** Runs a row. If it fails, its only figure has the reason. */
@@ -62,9 +61,9 @@ async function measure(row: string): Promise<RowResult> {
   const isInMemory = row === IN_MEMORY.row && orElse(() => freeBytesIn(IN_MEMORY.folder), 0) >= IN_MEMORY.bytes;
   if (isInMemory) notes.push(`The files of ${row} were in memory.`);
   const timeLimit = AbortSignal.timeout(Math.ceil(minutes * 60_000));
-  const environment = { BENCH_BASELINE: compared.get(releaseOf(row))?.checkout ?? "", BENCH_TINY: String(tiny) };
-  const variables = isInMemory ? { ...environment, TMPDIR: IN_MEMORY.folder } : environment;
-  return runRow(`${ROWS}${row}.ts`, AbortSignal.any([interruption.signal, timeLimit]), variables).catch((error: Error) => {
+  const environment = { BENCH_BASELINE: baseline ? resolve(baseline) : "", BENCH_TINY: String(tiny) };
+  const TMPDIR = isInMemory ? IN_MEMORY.folder : WITH_CLOUDCLI.rows.includes(row) ? WITH_CLOUDCLI.folder : tmpdir();
+  return runRow(`${ROWS}${row}.ts`, AbortSignal.any([interruption.signal, timeLimit]), { ...environment, TMPDIR }).catch((error: Error) => {
     const note = timeLimit.aborted ? "The row exceeded its time limit; --minutes raises it." : error.message;
     return { row, figures: [{ name: "failed", value: null, unit: "", note }] };
   });
@@ -78,23 +77,6 @@ function freeBytesIn(folder: string): number {
 async function readOptions(): Promise<Options> {
   const available = (await readdir(ROWS)).filter((name) => name.endsWith(".ts")).map((name) => name.slice(0, -3));
   return parseOptions(process.argv.slice(2), available);
-}
-
-async function findBaseline(release: keyof typeof RELEASES, names: readonly string[]): Promise<{ checkout?: string; note: string }> {
-  const absent = "The baseline was not measured.";
-  if (baseline === "none") return { note: absent };
-  if (baseline === undefined) {
-    return installCommit(CHECKOUT, RELEASES[release]).then(
-      (checkout) => ({
-        checkout,
-        note: `The baseline of ${names.join(", ")} is release ${release}, commit ${RELEASES[release].slice(0, 8)}.`,
-      }),
-      (error: Error) => ({ note: `${absent} ${error.message}` }),
-    );
-  }
-  const missing = ["server/serve.js", "node_modules"].find((path) => !existsSync(join(baseline, path)));
-  if (missing !== undefined) exitWithUsage(`--baseline must name an installed checkout, but "${baseline}" has no ${missing}.`);
-  return { checkout: resolve(baseline), note: `The baseline is the checkout ${baseline}.` };
 }
 
 function exitWithUsage(message: string): never {

@@ -7,12 +7,8 @@ const ROWS = readdirSync(new URL("rows/", import.meta.url)).map((name) => name.s
 test("the default rows are first among all rows", () => {
   const { rows } = parseOptions(["--all"], ROWS);
   expect(rows.toSorted()).toEqual(ROWS.toSorted());
-  expect(parseOptions([], ROWS)).toMatchObject({ rows: rows.slice(0, 8), baseline: undefined });
-  expect(parseOptions(["growth"], ROWS).rows).toEqual(rows.slice(9, 12));
-});
-
-test("rows of single parts do not install the baseline", () => {
-  expect(parseOptions(["rooms", "search"], ROWS)).toMatchObject({ rows: ["rooms", "search"], baseline: "none" });
+  expect(parseOptions([], ROWS)).toMatchObject({ rows: rows.slice(0, 4), baseline: undefined });
+  expect(parseOptions(["growth"], ROWS).rows).toEqual(rows.slice(11, 14));
 });
 
 test.each([

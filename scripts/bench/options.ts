@@ -1,11 +1,10 @@
 import { parseArgs } from "node:util";
 
 /** Rows of a run without names, in the order of the table. */
-export const DEFAULT_ROWS = ["repository", "large-repository", "claude-code", "review", "stream", "turns", "start", "fan-out"];
+export const DEFAULT_ROWS = ["start", "session", "repository", "landing"];
 const GROWTH_ROWS = ["growth-turns", "growth-sessions", "growth-tenants"];
 /** Rows that support `--tiny`. */
-const WHOLE_ROWS = [...DEFAULT_ROWS, "sync", ...GROWTH_ROWS];
-const ROWS_WITH_BASELINE = [...DEFAULT_ROWS.filter((row) => row !== "review"), "growth-sessions"];
+const WHOLE_ROWS = [...DEFAULT_ROWS, "large-repository", "claude-code", "review", "stream", "turns", "fan-out", "sync", ...GROWTH_ROWS];
 
 const OPTIONS = {
   all: { type: "boolean", default: false },
@@ -18,7 +17,7 @@ const OPTIONS = {
 /** Options of `npm run bench`. docs/reference/benchmarks.md describes them. */
 export interface Options {
   rows: string[];
-  /** Checkout to compare with, or `none`; undefined for the release of each row. */
+  /** Folder of an installed checkout to compare with. */
   baseline: string | undefined;
   json: string | undefined;
   minutes: number;
@@ -42,5 +41,5 @@ export function parseOptions(args: string[], available: readonly string[]): Opti
   const selected = all ? [...new Set([...WHOLE_ROWS, ...available])] : named;
   const rows = selected.length > 0 ? selected : DEFAULT_ROWS;
   if (tiny && rows.some((row) => !WHOLE_ROWS.includes(row))) throw new Error(`--tiny applies only to ${WHOLE_ROWS.join(", ")}.`);
-  return { rows, baseline: rows.some((row) => ROWS_WITH_BASELINE.includes(row)) ? baseline : "none", json, minutes, tiny };
+  return { rows, baseline, json, minutes, tiny };
 }

@@ -2,13 +2,16 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, rmSync } from "node:fs";
 import { mkdtemp } from "node:fs/promises";
+import type { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
+import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { withTimeout } from "../../packages/async/timeout.ts";
 
 const PROGRAMS = fileURLToPath(new URL("programs/", import.meta.url));
+const IDLE_PROCESSES = 400;
 
 const started = new Set<ChildProcess>();
 
@@ -97,6 +100,15 @@ export async function inTemporaryFolder<T>(run: (folder: string) => Promise<T>, 
     // Several times as fast as `rm` for large checkouts.
     rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   }
+}
+
+/** Starts idle processes, as on a developer's machine. They exit with this process, because their input then closes. */
+export async function startIdleProcesses(): Promise<void> {
+  const script = `exec 3<&0; for count in $(seq ${IDLE_PROCESSES}); do cat <&3 >/dev/null 2>&1 & done; echo; exec >&-; wait`;
+  const shell = spawn("sh", ["-c", script], { env: { PATH: process.env["PATH"] }, stdio: ["pipe", "pipe", "inherit"] });
+  if ((await text(shell.stdout)) === "") throw new Error(`Cannot start ${IDLE_PROCESSES} idle processes.`);
+  shell.unref();
+  (shell.stdin as Socket).unref();
 }
 
 /** Returns the resident memory of a process. Only on Linux. */

@@ -1,5 +1,6 @@
-/** The same measurement of another system in this run. */
+/** The same measurement of the bare work, or of another product, in this run. */
 export interface Reference {
+  name: string;
   /** Null if the system was not measured. */
   value: number | null;
   /** Target for the ratio of the figure to this value. */
@@ -13,9 +14,9 @@ export interface Figure {
   /** Null if it could not be measured; `note` gives the reason. */
   value: number | null;
   unit: string;
-  baseline?: Reference;
-  /** The bare work, or another product. */
-  beside?: Reference & { name: string };
+  /** The value of the checkout that `--baseline` names. */
+  baseline?: number | undefined;
+  beside?: readonly Reference[];
   /** Target in the same unit. */
   target?: { at: "least" | "most"; value: number };
   /** Short remark on the measurement. */

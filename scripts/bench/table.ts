@@ -8,40 +8,56 @@ export interface Machine {
   node: string;
 }
 
-/** Formats the results as a Markdown table. Pure. */
+/** Formats the results as the Markdown table of docs/reference/benchmarks.md. Pure. */
 export function table({ cpu, cores, memoryGiB, node }: Machine, results: readonly RowResult[]): string {
   return [
-    `${cores} cores of ${cpu}, ${memoryGiB} GiB, Node ${node}; load and server on the same machine, over loopback.`,
+    `${cores} cores of ${cpu}, ${memoryGiB} GiB, Node ${node}.`,
     "",
-    "| row | what | measured | baseline | ratio (target) | beside | ratio (target) |",
-    "| --- | --- | ---: | ---: | ---: | ---: | ---: |",
+    "| row | what | Diminuendo | instead, and the ratio to it |",
+    "| --- | --- | ---: | --- |",
     ...results.flatMap(lines),
   ].join("\n");
 }
 
 /** Formats the lines of one row. Pure. */
 export function lines({ row, figures }: RowResult): string[] {
-  return figures.map((figure, index) => line(index === 0 ? row : "", figure));
+  return figures.map(({ name, value, unit, beside = [], target, note }, index) =>
+    line(
+      index === 0 ? row : "",
+      note === undefined ? name : `${name}; ${note}`,
+      amount(value, unit) + judged(value, target),
+      beside
+        .flatMap((other) => (other.value === null ? [] : `${other.name} ${amount(other.value, unit)}: ${ratio(value, other)}`))
+        .join("; "),
+    ),
+  );
 }
 
-function line(row: string, { name, value, unit, baseline, beside, target, note }: Figure): string {
-  const amount = (count: number | null) => (count === null ? "–" : `${written(count)} ${unit}`);
-  const cellsOf = (reference: Reference | undefined, label = "") =>
-    reference === undefined ? ["", ""] : [label + amount(reference.value), ratioCell(value, reference)];
-  const cells = [
-    row,
-    note === undefined ? name : `${name}; ${note}`,
-    amount(value) + judged(value, target),
-    ...cellsOf(baseline),
-    ...cellsOf(beside, `${beside?.name}: `),
-  ];
+/** Formats the figures that the baseline also has as a Markdown table. Pure. */
+export function baselineTable(results: readonly RowResult[]): string {
+  return [
+    "| row | what | this checkout | baseline | ratio |",
+    "| --- | --- | ---: | ---: | ---: |",
+    ...results.flatMap(({ row, figures }) =>
+      figures.flatMap(({ name, value, unit, baseline }) =>
+        baseline === undefined ? [] : line(row, name, amount(value, unit), amount(baseline, unit), ratio(value, { value: baseline })),
+      ),
+    ),
+  ].join("\n");
+}
+
+function line(...cells: string[]): string {
   return `| ${cells.join(" | ")} |`;
 }
 
-function ratioCell(value: number | null, { value: other, maxRatio }: Reference): string {
-  if (value === null || !other) return "";
-  const ratio = Number((value / other).toFixed(2));
-  return `${written(ratio)} ×${judged(ratio, maxRatio === undefined ? undefined : { at: "most", value: maxRatio })}`;
+function amount(value: number | null, unit: string): string {
+  return value === null ? "–" : `${written(value)} ${unit}`.trimEnd();
+}
+
+function ratio(value: number | null, { value: other, maxRatio }: Omit<Reference, "name">): string {
+  if (value === null || !other) return "–";
+  const rounded = Number((value / other).toFixed(2));
+  return `${written(rounded)} ×${judged(rounded, maxRatio === undefined ? undefined : { at: "most", value: maxRatio })}`;
 }
 
 /** Returns the suffix of a value that has a target. */

@@ -1,5 +1,4 @@
 import { test } from "vitest";
 import { expectSuccess } from "../test/script.ts";
 
-test("the benchmark runs at a tiny size", () =>
-  expectSuccess(process.execPath, "scripts/bench/main.ts", "--tiny", "--baseline", "none", "--minutes", "8"));
+test("the benchmark runs at a tiny size", () => expectSuccess(process.execPath, "scripts/bench/main.ts", "--tiny", "--minutes", "8"));

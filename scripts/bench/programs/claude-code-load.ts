@@ -9,14 +9,14 @@ import { signalGroup } from "../../../server/agents/process/process-group.ts";
 import { API_KEY } from "../../verify-agents/model/model-api.ts";
 import { ScriptedModel } from "../../verify-agents/model/scripted-model.ts";
 import { AGENTS } from "../../verify-agents/rig/agents.ts";
-import { isIsolated } from "../../verify-agents/rig/isolation.ts";
-import { programPath } from "../../verify-agents/rig/programs.ts";
 import { callRest, GatewayClient } from "../gateway-client.ts";
 import { inTemporaryFolder } from "../processes.ts";
-import { type Figure, progress, report } from "../result.ts";
+import { ANSWER, TASK } from "../products/product.ts";
+import { type Figure, progress, type Reference, report } from "../result.ts";
 import { alternate, compare, forAllSystems, type Lineup, type Sample } from "../whole/compare.ts";
 import { joinSession } from "../whole/echo-load.ts";
 import { type MeasuredGateway, withAndWithoutSandbox } from "../whole/gateway.ts";
+import { CLAUDE, enterIsolation } from "../whole/isolated.ts";
 import { registerProject, timeInstallation } from "../whole/project.ts";
 import { generateRepository, registerRepository, WARM_UP_BRANCH } from "../whole/repository.ts";
 import { rounds, size } from "../whole/settings.ts";
@@ -36,12 +36,7 @@ const FILES = size(5000, 50);
 const TYPING_MS = size(4000, 0);
 /** Time between the two turns, in ms. */
 const READING_MS = size(500, 0);
-const TASK = "Say that you are done.";
-/** The scripted model's answer. An agent reports some of its errors as text, too. */
-const ANSWER = "Done.";
 const KEYS = { ANTHROPIC_API_KEY: API_KEY };
-/** The executable of Claude Code that the adapter starts, so that both sides run the same version. */
-const CLAUDE = programPath(`@anthropic-ai/claude-agent-sdk-linux-${process.arch}/claude`);
 /** Arguments with which `claude -p` prints text as it arrives, and accepts further turns. */
 const STREAMING = ["--input-format", "stream-json", "--output-format", "stream-json", "--include-partial-messages", "--verbose"];
 
@@ -71,10 +66,7 @@ interface JsonProgram<Message> {
   kill(): Promise<void>;
 }
 
-if (!isIsolated()) throw new Error("Real agents must run without a network. Use npm run bench -- claude-code.");
-// Standard input closes when the row is killed. Exiting ends all processes of the namespace.
-process.stdin.once("end", () => process.exit(1)).resume();
-
+await enterIsolation();
 const { entry } = AGENTS.claude((await ScriptedModel.start()).url);
 const figures = await inTemporaryFolder(async (folder) => {
   const [origin, home] = [join(folder, "origin"), join(folder, "home")];
@@ -83,7 +75,7 @@ const figures = await inTemporaryFolder(async (folder) => {
     ...(await measure(gateways, origin, home)),
     ...(gateways[0] === undefined ? [] : await measureWithSetup(gateways[0], home)),
   ];
-  return withAndWithoutSandbox(entry, measureAll, KEYS);
+  return withAndWithoutSandbox(entry, measureAll, { environment: KEYS });
 });
 report({ row: "claude-code", figures });
 process.exit(0);
@@ -98,31 +90,24 @@ async function measure(gateways: Lineup<MeasuredGateway>, origin: string, home: 
     command().then(adapter),
   ]);
   progress("conversations");
-  const [atSend, prepared, early, plain, adapted, baseline, sandboxed] = await alternate(
+  const [atSend, prepared, ofBaselinePrepared, early, plain, adapted, baseline, sandboxed] = await alternate(
     rounds(),
-    [command, own?.prepared, earlyCommand, own?.plain, adapter, ofBaseline?.plain, inSandbox?.prepared],
+    [command, own?.prepared, ofBaseline?.prepared, earlyCommand, own?.plain, adapter, ofBaseline?.plain, inSandbox?.prepared],
     (converse) => converse(),
   );
-  const first = (name: string, beside: string, maxRatio?: number) =>
-    ({ key: "first", name, unit: "ms", beside: { name: beside, maxRatio } }) as const;
-  const later = { ...first("later turn", "`claude -p`, running", 1.5), key: "later" } as const;
-  const besideAdapter = first("the same", "ACP adapter and Claude Code");
+  const target = { name: "`claude -p`", maxRatio: 1.5 };
+  const first = (name: string, ...beside: Omit<Reference, "value">[]) => ({ key: "first", name, unit: "ms", beside }) as const;
+  const later = { ...first("later turn", target, { name: "ACP adapter" }), key: "later" } as const;
   const figures = [
-    ...compare([prepared, baseline, atSend], [first("prepared session: Send to first text, wall time", "`claude -p`", 1.5)]),
-    ...compare([prepared, baseline, early], [first("the same", "`claude -p`, started early")]),
-    ...compare([plain, baseline, atSend], [first("without preparation", "`claude -p`")]),
-    ...compare([plain, baseline, adapted], [besideAdapter]),
-    ...compare([plain, baseline, atSend], [later]),
-    ...compare([plain, baseline, adapted], [{ ...besideAdapter, key: "later" }]),
+    ...compare(
+      [prepared, ofBaselinePrepared, atSend, early],
+      [first("prepared session: Send to first text, wall time", target, { name: "started early" })],
+    ),
+    ...compare([plain, baseline, atSend, adapted], [first("without preparation", { name: target.name }, { name: "ACP adapter" }), later]),
   ];
   if (sandboxed === undefined) return figures;
-  return [
-    ...figures,
-    ...compare(
-      [sandboxed, baseline, atSend],
-      [first("in a sandbox: prepared session", "`claude -p`", 1.5), { ...later, name: "in a sandbox: later turn" }],
-    ),
-  ];
+  const inSandboxMetrics = [first("in a sandbox: prepared session", target), { ...later, name: "in a sandbox: later turn" }];
+  return [...figures, ...compare([sandboxed, undefined, atSend], inSandboxMetrics)];
 }
 
 /** Measures sessions on the project with dependencies, whose task takes as long to type as `npm ci` takes to run. */
@@ -144,7 +129,7 @@ async function measureWithSetup(gateway: MeasuredGateway, home: string): Promise
     ],
     (converse) => converse(),
   );
-  const beside = { name: "`claude -p`", value: command?.first ?? null, maxRatio: 1.5 };
+  const beside = [{ name: "`claude -p`", value: command?.first ?? null, maxRatio: 1.5 }];
   return [
     { name: "with dependencies, after typing for as long as `npm ci` takes", value: saved?.first ?? null, unit: "ms", beside },
     { name: "the same without a saved set-up", value: unsaved?.first ?? null, unit: "ms", beside },

@@ -47,10 +47,8 @@ async function measure(folder: string): Promise<Figure[]> {
     const [ours, baseline] = await alternate(rounds(5), publishers, (publish) => publish(perTick));
     const [ofSocketIo, ofBun] = await alternate(rounds(1), peers, (publish) => publish(perTick));
     const name = `event to ${CLIENTS.toLocaleString("en-US")} clients, ${perTick} a tick, CPU time`;
-    figures.push(
-      ...compare([ours, baseline, ofSocketIo], [{ key: "cpu", name, unit: "µs", maxRatio: 1.1, beside: { name: "Socket.IO" } }]),
-    );
-    if (ofBun !== undefined) figures.push(...compare([ours, baseline, ofBun], [{ key: "cpu", name, unit: "µs", beside: { name: "Bun" } }]));
+    const beside = [{ name: "Socket.IO" }, { name: "Bun" }];
+    figures.push(...compare([ours, baseline, ofSocketIo, ofBun], [{ key: "cpu", name, unit: "µs", beside }]));
   }
   return bun === null ? [...figures, notMeasured("beside Bun", "`bun` is not on the `PATH`")] : figures;
 }

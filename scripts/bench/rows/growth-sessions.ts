@@ -29,8 +29,8 @@ report({
   figures: compare(
     [many, baseline, few],
     [
-      { key: "turn", name: `${sessions}: echo turn at 10 a second, CPU time`, unit: "ms", maxRatio: 1.1, beside: { name } },
-      { key: "list", name: "listing by name, CPU time", unit: "ms", beside: { name, maxRatio: 1.5 } },
+      { key: "turn", name: `${sessions}: echo turn at 10 a second, CPU time`, unit: "ms", beside: [{ name }] },
+      { key: "list", name: "listing by name, CPU time", unit: "ms", beside: [{ name, maxRatio: 1.5 }] },
     ],
   ),
 });

@@ -33,7 +33,7 @@ async function measure({ pid, port }: MeasuredGateway): Promise<Figure[]> {
   const idle = await usageOf(pid);
   await sleep(size(5000, 50));
   const { cpuMs, seconds } = costBetween(idle, await usageOf(pid));
-  const beside = { name: "one active tenant", value: one.openFiles, maxRatio: 1 };
+  const beside = [{ name: "one active tenant", value: one.openFiles, maxRatio: 1 }];
   return [
     { name: `${TENANTS} tenants after a turn each`, value: active.openFiles, unit: "open files" },
     { name: `idle for ${IDLE_MS / 1000} s`, value: idle.openFiles, unit: "open files", beside },

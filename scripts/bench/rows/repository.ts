@@ -4,6 +4,12 @@ import { rounds, size } from "../whole/settings.ts";
 
 /* Measures sessions on a repository of 5,000 files. */
 
-const figures = await measureRepository({ files: size(5000, 50), sessions: rounds(), turnsPerRound: size(2, 1), countsCommands: true });
+const figures = await measureRepository({
+  files: size(5000, 50),
+  sessions: rounds(),
+  turnsPerRound: size(2, 1),
+  countsCommands: true,
+  skipsSandbox: true,
+});
 report({ row: "repository", figures });
 process.exit(0);

@@ -71,7 +71,7 @@ async function measure({ pid, port }: MeasuredGateway, project: string, timesFil
     name,
     value: sample?.[key] ?? null,
     unit: "ms",
-    beside: { name: beside, value: sample?.[other] ?? null, maxRatio },
+    beside: [{ name: beside, value: sample?.[other] ?? null, maxRatio }],
   });
   return [
     figure("set-up of a later session, wall time", "session", "`npm ci`", "installation", 0.25),

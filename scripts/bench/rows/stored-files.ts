@@ -149,7 +149,7 @@ async function compare(): Promise<Figure[]> {
   const inFolder = await withPostgres((stage) => measure(stage, null));
   return inBucket.map((figure) => {
     const value = inFolder.find(({ name }) => name === figure.name)?.value;
-    return value ? { ...figure, beside: { name: "`FILES_DIR`", value } } : figure;
+    return value ? { ...figure, beside: [{ name: "`FILES_DIR`", value }] } : figure;
   });
 }
 

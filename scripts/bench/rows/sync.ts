@@ -21,7 +21,7 @@ const TURNS = size(200, 1);
 const CLIENTS = size(20, 2);
 const DELAY_MS = 20;
 const SETTINGS: Record<string, string>[] = [{}, { DATA_SYNC: "interval" }];
-const beside = { name: "`DATA_SYNC=interval`" };
+const beside = [{ name: "`DATA_SYNC=interval`" }];
 
 const [byDefault, unsynced] = await alternate(rounds(), SETTINGS, (environment) => withGateway(CHECKOUT, measure, environment));
 const plain = compare(

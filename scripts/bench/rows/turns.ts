@@ -18,8 +18,8 @@ const figures = await withCheckouts(async (gateways) => {
   progress("new sessions");
   const created = await alternate(rounds(), gateways, newSessions);
   return [
-    ...compare(paced, [{ key: "cpu", name: "echo turn at 10 a second, CPU time", unit: "ms", maxRatio: 1.1 }]),
-    ...compare(created, [{ key: "cpu", name: "new connection, session and echo turn, CPU time", unit: "ms", maxRatio: 0.75 }]),
+    ...compare(paced, [{ key: "cpu", name: "echo turn at 10 a second, CPU time", unit: "ms" }]),
+    ...compare(created, [{ key: "cpu", name: "new connection, session and echo turn, CPU time", unit: "ms" }]),
   ];
 });
 report({ row: "turns", figures });

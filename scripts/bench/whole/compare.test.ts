@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { lines } from "../table.ts";
+import { baselineTable, lines } from "../table.ts";
 import { alternate, compare, type Lineup } from "./compare.ts";
 import { costBetween, type Usage } from "./usage.ts";
 
@@ -9,14 +9,15 @@ test("a machine that slows down steadily favours no system, and an absent one ke
   expect(samples).toEqual([{ cpu: 25 }, undefined, { cpu: 50 }]);
 });
 
-test("each ratio has its own target, which is not judged without the other system", () => {
-  const metric = { key: "cpu", name: "CPU", unit: "ms", maxRatio: 0.6, beside: { name: "git", maxRatio: 1.5 } } as const;
-  const line = (...samples: Lineup<{ cpu: number }>) => lines({ row: "a", figures: compare(samples, [metric]) })[0];
-  expect(line({ cpu: 6 }, { cpu: 10 }, { cpu: 3 })).toBe(
-    "| a | CPU | 6 ms | 10 ms | 0.6 × (≤ 0.6) | git: 3 ms | 2 × (≤ 1.5, **missed**) |",
-  );
-  expect(line({ cpu: 6 }, undefined, { cpu: 4 })).toBe("| a | CPU | 6 ms | – |  | git: 4 ms | 1.5 × (≤ 1.5) |");
-  expect(() => line({ cpu: Number.NaN })).toThrow('"CPU" is NaN');
+test("a figure stands beside each system that was measured, and beside the baseline only in a second table", () => {
+  const metric = { key: "cpu", name: "CPU", unit: "ms", beside: [{ name: "git", maxRatio: 1.5 }, { name: "Bun" }] } as const;
+  const result = (...samples: Lineup<{ cpu: number }>) => ({ row: "a", figures: compare(samples, [metric]) });
+  const all = result({ cpu: 6 }, { cpu: 10 }, { cpu: 3 }, { cpu: 12 });
+  expect(lines(all)).toEqual(["| a | CPU | 6 ms | git 3 ms: 2 × (≤ 1.5, **missed**); Bun 12 ms: 0.5 × |"]);
+  const few = result({ cpu: 6 }, undefined, undefined, { cpu: 4 });
+  expect(lines(few)).toEqual(["| a | CPU | 6 ms | Bun 4 ms: 1.5 × |"]);
+  expect(baselineTable([all, few]).split("\n").slice(2)).toEqual(["| a | CPU | 6 ms | 10 ms | 0.6 × |"]);
+  expect(() => result({ cpu: Number.NaN })).toThrow('"CPU" is NaN');
 });
 
 test("CPU time is exact for running threads, and includes those that have exited", () => {

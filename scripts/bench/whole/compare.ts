@@ -1,4 +1,4 @@
-import type { Figure } from "../result.ts";
+import type { Figure, Reference } from "../result.ts";
 
 /** Measured values, by name. */
 export type Sample<Key extends string> = Record<Key, number>;
@@ -8,10 +8,9 @@ export interface Metric<Key extends string> {
   key: Key;
   name: string;
   unit: string;
-  /** Target for the ratio to the baseline. */
-  maxRatio?: number | undefined;
-  /** Name of the third system, and the target for the ratio to it; undefined omits that system. */
-  beside?: { name: string; maxRatio?: number | undefined };
+  target?: NonNullable<Figure["target"]>;
+  /** The systems that follow the baseline in the lineup. */
+  beside?: readonly Omit<Reference, "value">[];
 }
 
 /** Systems, or their results, in a fixed order. A system that is not available keeps its place as undefined. */
@@ -46,19 +45,19 @@ export async function alternate<System, Key extends string>(
 }
 
 /**
- * Returns the figures of the first sample, each beside that of the baseline and of a third system. Pure.
+ * Returns the figures of the first sample, each beside that of the baseline and of the other systems. Pure.
  *
  * @throws Error if a value of the first sample is not a finite number
  */
 export function compare<Key extends string>(
-  [ours, baseline, third]: Lineup<Sample<Key>>,
+  [ours, baseline, ...others]: Lineup<Sample<Key>>,
   metrics: readonly Metric<NoInfer<Key>>[],
 ): Figure[] {
-  return metrics.map(({ key, name, unit, maxRatio, beside }) => {
+  return metrics.map(({ key, beside = [], ...description }) => {
     const value = ours?.[key] ?? Number.NaN;
-    if (!Number.isFinite(value)) throw new Error(`"${name}" is ${value}.`);
-    const figure: Figure = { name, value, unit, baseline: { value: baseline?.[key] ?? null, maxRatio } };
-    return beside === undefined ? figure : { ...figure, beside: { ...beside, value: third?.[key] ?? null } };
+    if (!Number.isFinite(value)) throw new Error(`"${description.name}" is ${value}.`);
+    const references = beside.map((system, index) => ({ ...system, value: others[index]?.[key] ?? null }));
+    return { ...description, value, baseline: baseline?.[key], beside: references };
   });
 }
 

@@ -39,16 +39,13 @@ export class ConsoleUser {
     await this.#settle();
   }
 
-  /** Types a task, and sends it once its session is prepared. Returns the time from then to the end of the turn, in ms. */
-  async firstTask(text: string): Promise<number> {
+  /** Types a task, and sends it once its session is prepared. */
+  async firstTask(text: string): Promise<void> {
     await Promise.all([this.page.waitForResponse(/prepared-session/), this.page.getByRole("textbox").fill(text)]);
     await this.#settle();
-    const began = performance.now();
     await this.page.keyboard.press("Enter");
     await this.page.getByRole("button", { name: "Rewind", exact: true }).waitFor();
-    const wall = performance.now() - began;
     await this.#settle();
-    return wall;
   }
 
   /** Runs a further turn, and waits for the work that follows it. */

@@ -30,8 +30,6 @@ export interface MeasuredGateway {
   pid: number;
   port: number;
   dataDir: string;
-  /** Time at which the process was started, as of `performance.now()`. */
-  startedAt: number;
 }
 
 /** Runs a measurement with a gateway that has an empty data folder, no sandbox, and otherwise the default settings. */
@@ -43,20 +41,22 @@ export function withGateway<T>(
   return inTemporaryFolder(async (folder) => {
     const dataDir = join(folder, "data");
     const env = { HOME: folder, TMPDIR: tmpdir(), HOST: "127.0.0.1", SANDBOX: "off", LOG_LEVEL: "info", ...environment };
-    const startedAt = performance.now();
     const { child, port, end } = await startGateway(dataDir, 0, env, checkout);
     // Discard the log, which would fill the pipe.
     child.stdout?.resume();
     const pid = Number(child.pid);
-    // Also kills the processes that remain, such as the agent host.
     const stop = async () => {
-      if (child.exitCode !== null || child.signalCode !== null) return;
-      const [, ...descendants] = await readTree(pid, Number.POSITIVE_INFINITY);
-      await end("SIGTERM");
-      for (const descendant of descendants) orElse(() => process.kill(descendant.pid, "SIGKILL"), false);
+      if (child.exitCode === null && child.signalCode === null) await stopTree(pid, () => end("SIGTERM"));
     };
-    return measure({ pid, port, dataDir, startedAt }).finally(stop);
+    return measure({ pid, port, dataDir }).finally(stop);
   });
+}
+
+/** Stops a server with a function, and kills the processes that it leaves, such as the agent host. */
+export async function stopTree(pid: number, stop: () => Promise<unknown>): Promise<void> {
+  const [, ...descendants] = await readTree(pid, Number.POSITIVE_INFINITY);
+  await stop();
+  for (const descendant of descendants) orElse(() => process.kill(descendant.pid, "SIGKILL"), false);
 }
 
 /** Runs a measurement with a gateway of each of `CHECKOUTS`. Both run at the same time, so that their loads can alternate. */
@@ -75,11 +75,12 @@ export function withCheckouts<T>(measure: (gateways: Lineup<MeasuredGateway>) =>
 export function withAndWithoutSandbox(
   entry: Omit<AcpAgent, "runtime">,
   measure: (gateways: Lineup<MeasuredGateway>) => Promise<Figure[]>,
-  environment: Environment = {},
+  { environment = {}, skipsSandbox = false }: { environment?: Environment; skipsSandbox?: boolean } = {},
 ): Promise<Figure[]> {
   return inTemporaryFolder(async (folder) => {
     const env = { MAX_RUNNING_AGENTS: "10000", ...environment, AGENTS_FILE: join(folder, "agents.json") };
     await writeFile(env.AGENTS_FILE, JSON.stringify({ measured: { runtime: "acp", ...entry } }));
+    if (skipsSandbox) return withCheckouts(measure, env);
     const problem = sandboxProblem();
     return withCheckouts(async (plain) => {
       if (problem !== null) return [...(await measure([...plain, undefined])), notMeasured("in a sandbox", problem)];

@@ -35,6 +35,7 @@ export interface RepositoryPlan {
   maxLaterRatio?: number;
   /** Whether git commands are counted too. Their number does not depend on the files. */
   countsCommands?: boolean;
+  skipsSandbox?: boolean;
 }
 
 /** A gateway or plain git, with the repository in place. */
@@ -43,10 +44,10 @@ interface System {
   readonly folder: string;
   /** Does what precedes a task, and is not measured. */
   open?(): Promise<void>;
-  /** Makes a new checkout. A gateway also runs the first turn in it. Returns the time for which a person waits, in ms. */
-  begin(): Promise<number>;
-  /** Changes a number of files in the latest checkout, and records them. */
-  turn(files: number): Promise<void>;
+  /** Makes a new checkout. A gateway also runs the first turn in it. */
+  begin(): Promise<void>;
+  /** Changes files in the latest checkout, and records them. */
+  turn(): Promise<void>;
   /** Returns the CPU time of a load, in ms. */
   cpuTimeOf(load: () => Promise<void>): Promise<number>;
 }
@@ -55,18 +56,18 @@ interface System {
 export async function measureRepository(plan: RepositoryPlan): Promise<Figure[]> {
   if (onPath("chromium") === null) return [notMeasured("sessions in the console", "Chromium is not installed")];
   await using browser = await startBrowser();
-  return [...(plan.countsCommands ? await countCommands(browser) : []), ...(await measureCosts(browser, plan))];
+  return [...(await measureCosts(browser, plan)), ...(plan.countsCommands ? await countCommands(browser) : [])];
 }
 
 async function countCommands(browser: Browser): Promise<Figure[]> {
   progress("counting git commands");
   const counts = await forEachSystem(CHECKOUTS, async (checkout) => {
-    const { first, unchanged } = await traceGit(browser, checkout, EDIT);
-    return { first: first.length, unchanged: unchanged.length };
+    const { first, later } = await traceGit(browser, checkout, EDIT);
+    return { first: first.length, later: later.length };
   });
   return compare(counts, [
-    { key: "first", name: "git commands of a first task", unit: "", maxRatio: 0.5 },
-    { key: "unchanged", name: "git commands of a turn without changes", unit: "" },
+    { key: "first", name: "git commands of a first task", unit: "" },
+    { key: "later", name: "git commands of a turn that changes five files", unit: "" },
   ]);
 }
 
@@ -76,9 +77,9 @@ function measureCosts(browser: Browser, plan: RepositoryPlan): Promise<Figure[]>
     await generateRepository(origin, plan.files);
     const bare = await plainGit(origin, join(folder, "worktrees"));
     progress("starting gateways");
-    return withAndWithoutSandbox(SHELL_AGENT, async (gateways) =>
-      measure(plan, [bare, ...(await forAllSystems(gateways, (gateway) => gatewayWith(browser, origin, gateway)))]),
-    );
+    const measureAll = async (gateways: Lineup<MeasuredGateway>) =>
+      measure(plan, [bare, ...(await forAllSystems(gateways, (gateway) => gatewayWith(browser, origin, gateway)))]);
+    return withAndWithoutSandbox(SHELL_AGENT, measureAll, plan);
   });
 }
 
@@ -91,57 +92,37 @@ async function measure(plan: RepositoryPlan, systems: Lineup<System>): Promise<F
   const first = await alternate(plan.sessions, systems, firstTurn);
   progress("later turns");
   await sleep(RACY_MS);
-  const later = await alternate(rounds(), systems, (system) => laterTurn(system, plan.turnsPerRound, CHANGED_FILES));
-  progress("turns without changes");
-  const unchanged = await alternate(rounds(), systems, (system) => laterTurn(system, plan.turnsPerRound, 0));
+  const later = await alternate(rounds(), systems, (system) => laterTurn(system, plan.turnsPerRound));
   progress("removing files");
-  const worktree = "`git worktree add`";
-  const figuresAt = (index: number, prefix: string) => [
+  const worktree = [{ name: "`git worktree add`" }];
+  const status = [{ name: "`git status` and `git add`", maxRatio: plan.maxLaterRatio }];
+  const figuresAt = (index: number, suffix: string) => [
     ...compare(
-      [first[index], first[2], first[0]],
+      [first[index], index === 1 ? first[2] : undefined, first[0]],
       [
-        { key: "cpu", name: `${prefix}: first task, CPU time`, unit: "ms", beside: { name: worktree } },
-        { key: "wall", name: "from Send to the end of its turn", unit: "ms" },
-        { key: "disk", name: "disk of the session", unit: "MiB", beside: { name: worktree } },
+        { key: "cpu", name: `first task${suffix}`, unit: "ms", beside: worktree },
+        { key: "disk", name: `disk space of a session${suffix}`, unit: "MiB", beside: worktree },
       ],
     ),
     ...compare(
-      [later[index], later[2], later[0]],
-      [
-        {
-          key: "cpu",
-          name: "later turn, CPU time",
-          unit: "ms",
-          beside: { name: "`git status`, `git add`", maxRatio: plan.maxLaterRatio },
-        },
-      ],
-    ),
-    // The baseline has no sandbox.
-    ...compare(
-      [unchanged[index], unchanged[2]],
-      [{ key: "cpu", name: "turn without changes, CPU time", unit: "ms", maxRatio: index === 1 ? 0.35 : undefined }],
+      [later[index], index === 1 ? later[2] : undefined, later[0]],
+      [{ key: "cpu", name: `turn that changes five files${suffix}`, unit: "ms", beside: status }],
     ),
   ];
-  return [
-    ...figuresAt(1, `${plan.files.toLocaleString("en-US")} files`),
-    ...(systems[3] === undefined ? [] : figuresAt(3, "in a sandbox")),
-  ];
+  return [...figuresAt(1, ""), ...(systems[3] === undefined ? [] : figuresAt(3, ", in a sandbox"))];
 }
 
-async function firstTurn(system: System): Promise<Sample<"cpu" | "wall" | "disk">> {
+async function firstTurn(system: System): Promise<Sample<"cpu" | "disk">> {
   progress("a first task");
   await system.open?.();
   const before = diskMiB(system.folder);
-  let wall = 0;
-  const cpu = await system.cpuTimeOf(async () => {
-    wall = await system.begin();
-  });
-  return { cpu, wall, disk: diskMiB(system.folder) - before };
+  const cpu = await system.cpuTimeOf(system.begin);
+  return { cpu, disk: diskMiB(system.folder) - before };
 }
 
-async function laterTurn(system: System, turns: number, files: number): Promise<Sample<"cpu">> {
+async function laterTurn(system: System, turns: number): Promise<Sample<"cpu">> {
   const cpu = await system.cpuTimeOf(async () => {
-    for (let turn = 0; turn < turns; turn++) await system.turn(files);
+    for (let turn = 0; turn < turns; turn++) await system.turn();
   });
   return { cpu: cpu / turns };
 }
@@ -159,7 +140,7 @@ async function gatewayWith(browser: Browser, origin: string, gateway: MeasuredGa
     folder: dataDir,
     open: () => user.open(source.repositoryId),
     begin: () => user.firstTask(EDIT),
-    turn: (files) => user.turn(`edit=${files}`),
+    turn: () => user.turn(EDIT),
     cpuTimeOf: (load) => cpuTimeWithSandboxes(pid, load),
   };
 }
@@ -172,12 +153,10 @@ async function plainGit(origin: string, folder: string): Promise<System> {
     folder,
     async begin() {
       count++;
-      const began = performance.now();
       await git(origin, ["worktree", "add", "--quiet", "--detach", latest()]);
-      return performance.now() - began;
     },
-    async turn(files) {
-      for (let file = 0; file < files; file++) appendFileSync(join(latest(), `src/0/${file}.txt`), `${performance.now()}\n`);
+    async turn() {
+      for (let file = 0; file < CHANGED_FILES; file++) appendFileSync(join(latest(), `src/0/${file}.txt`), `${performance.now()}\n`);
       await git(latest(), ["status", "--porcelain"]);
       await git(latest(), ["add", "--all"]);
     },

@@ -30,6 +30,9 @@ export interface Usage {
   writes: number;
 }
 
+/** Predicate for the processes that do not count, nor do their descendants. */
+type AgentFilter = (process: TreeProcess) => boolean;
+
 /** Resources used between two readings. */
 export interface Cost {
   seconds: number;
@@ -37,9 +40,9 @@ export interface Cost {
   writes: number;
 }
 
-/** Reads the usage of a server. Only on Linux. */
-export async function usageOf(root: number): Promise<Usage> {
-  const pids = (await processesOf(root)).map(({ pid }) => pid);
+/** Reads the usage of a server. Only on Linux. @param isAgent by default, it recognizes `shell-agent.sh` */
+export async function usageOf(root: number, isAgent?: AgentFilter): Promise<Usage> {
+  const pids = (await processesOf(root, isAgent)).map(({ pid }) => pid);
   const threads = pids.flatMap((pid) => listProc(`${pid}/task`).map((thread) => `${pid}/task/${thread}`));
   return {
     at: performance.now(),
@@ -105,8 +108,11 @@ export async function cpuTimeWithSandboxes(root: number, load: () => Promise<unk
 }
 
 /** Returns a server and its descendants without the agents, parents first. */
-async function processesOf(root: number): Promise<TreeProcess[]> {
-  const processes = (await readTree(root, Number.POSITIVE_INFINITY)).filter(({ name }) => name !== "bash");
+async function processesOf(root: number, isAgent: AgentFilter = ({ name }) => name === "bash"): Promise<TreeProcess[]> {
+  const tree = await readTree(root, Number.POSITIVE_INFINITY);
+  const agents = new Set<number>();
+  for (const each of tree) if (agents.has(each.parent) || isAgent(each)) agents.add(each.pid);
+  const processes = tree.filter(({ pid }) => !agents.has(pid));
   if (processes.length === 0) throw new Error("The server has exited, or this system has no /proc.");
   return processes;
 }

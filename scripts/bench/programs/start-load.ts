@@ -1,0 +1,61 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { MeasuredPage, startBrowser } from "../browser.ts";
+import { cpuTimeOfChildren } from "../cpu-time.ts";
+import { OTHER_PRODUCTS as beside, withProducts } from "../products/lineup.ts";
+import type { Product } from "../products/product.ts";
+import { progress, report } from "../result.ts";
+import { alternate, compare, forAllSystems, forEachSystem, type Sample } from "../whole/compare.ts";
+import { rounds, size } from "../whole/settings.ts";
+import { usageOf } from "../whole/usage.ts";
+
+/*
+ * Measures products from their command to a page on which a task can be typed, and while that page is idle. Prints the result of the row.
+ */
+
+/** Time in ms after which a product is idle. V8 shrinks its heaps some seconds after a start. */
+const IDLE_MS = size(20_000, 0);
+
+const figures = await withProducts(async (products) => {
+  await using browser = await startBrowser();
+  /** Starts a product in a new profile of the browser. Returns a function that ends both. */
+  const open = async (product: Product) => {
+    const { page } = await MeasuredPage.open(browser);
+    const [began, ofCommands] = [performance.now(), cpuTimeOfChildren()];
+    const server = await product.start();
+    await server.show(page).catch(async (e) => {
+      await page.screenshot({ path: "/tmp/bench-shot.png" });
+      throw e;
+    }); // DEBUG
+    const wall = performance.now() - began;
+    // `diminuendo` exits, and leaves the gateway running.
+    const cpu = (await usageOf(server.pid)).cpuMs + cpuTimeOfChildren() - ofCommands;
+    console.error(cpu, wall, cpuTimeOfChildren() - ofCommands);
+    await page.screenshot({ path: `/tmp/bench-shot${products.indexOf(product)}.png` }); // DEBUG
+    return { pid: server.pid, wall, cpu, close: () => page.context().close().then(server.stop) };
+  };
+  const start = async (product: Product): Promise<Sample<"wall" | "cpu">> => {
+    const { wall, cpu, close } = await open(product);
+    await close();
+    return { wall, cpu };
+  };
+  progress("first starts");
+  await forEachSystem(products, start);
+  progress("starts");
+  const starts = await alternate(rounds(), products, start);
+  progress("idle memory");
+  const running = await forAllSystems(products, open);
+  for (let i = 0; i < 8; i++) {
+    console.error(i * 5, (await forEachSystem(running, async ({ pid }) => Math.round((await usageOf(pid)).residentMiB))).join());
+    await sleep(5000);
+  } // DEBUG
+  const idles = await forEachSystem(running, ({ pid }) => usageOf(pid));
+  return [
+    ...compare(starts, [
+      { key: "cpu", name: "from the command to a usable page", unit: "ms", beside },
+      { key: "wall", name: "the same, wall time", unit: "ms", beside },
+    ]),
+    ...compare<"residentMiB">(idles, [{ key: "residentMiB", name: "idle memory", unit: "MiB", beside }]),
+  ];
+});
+report({ row: "start", figures });
+process.exit(0);
