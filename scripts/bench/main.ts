@@ -1,35 +1,34 @@
 import { existsSync, statfsSync } from "node:fs";
-import { readdir, writeFile } from "node:fs/promises";
+import { readdir, readFile, writeFile } from "node:fs/promises";
 import { constants, cpus, tmpdir, totalmem } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { orElse } from "../../server/agents/process/process-table.ts";
 import { updateBundle } from "../build/bundle.ts";
-import { CONCORDANCE, GATEWAY } from "../build/bundles.ts";
+import { PRODUCTS } from "../build/bundles.ts";
 import { updateWebFolder, WEB_FOLDERS } from "../build/web/update.ts";
 import { type Options, parseOptions } from "./options.ts";
-import { startIdleProcesses } from "./processes.ts";
 import { hasFailed, type RowResult, secondsSince } from "./result.ts";
 import { runRow } from "./run-row.ts";
-import { baselineTable, lines, table } from "./table.ts";
+import { baselineTable, lines, table, withResults } from "./table.ts";
 
 /*
  * Runs rows of the benchmark, and prints their figures. docs/reference/benchmarks.md has the options and the method.
  */
 
 const ROWS = fileURLToPath(new URL("rows/", import.meta.url));
+const PAGE = new URL("../../docs/reference/benchmarks.md", import.meta.url);
 /** Row that works in memory if there is room. A disk can take minutes to remove its 270,000 files, and is slower afterwards. */
 const IN_MEMORY = { row: "large-repository", folder: "/dev/shm", bytes: 3 * 2 ** 30 };
 /** Rows that work in another folder, because CloudCLI accepts no project below `/tmp`. */
 const WITH_CLOUDCLI = { rows: ["start", "session"], folder: "/var/tmp" };
 
-const { rows, baseline, json, minutes, tiny } = await readOptions().catch((error: Error) => exitWithUsage(error.message));
+const { rows, baseline, json, minutes, tiny, write } = await readOptions().catch((error: Error) => exitWithUsage(error.message));
 const missing = baseline && ["server/serve.js", "node_modules"].find((path) => !existsSync(join(baseline, path)));
 if (missing) exitWithUsage(`--baseline must name an installed checkout, but "${baseline}" has no ${missing}.`);
 // Measure what `npm ci` installs, even if the sources have changed since.
-await Promise.all([...[GATEWAY, CONCORDANCE].map(updateBundle), ...WEB_FOLDERS.map(updateWebFolder)]);
+await Promise.all([...PRODUCTS.map(updateBundle), ...WEB_FOLDERS.map(updateWebFolder)]);
 const notes = tiny ? ["With --tiny, the figures only show that the rows run."] : [];
-await startIdleProcesses();
 const interruption = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
   process.on(signal, () => {
@@ -55,6 +54,14 @@ const machine = {
 };
 console.log([table(machine, results), ...(baseline ? [baselineTable(results)] : []), ...notes].join("\n\n"));
 if (json !== undefined) await writeFile(json, `${JSON.stringify({ machine, notes, results }, null, 2)}\n`);
+if (write) await writePage();
+
+async function writePage(): Promise<void> {
+  const isComplete = process.exitCode === undefined && results.every(({ figures }) => figures.every(({ value }) => value !== null));
+  if (isComplete) return writeFile(PAGE, withResults(await readFile(PAGE, "utf8"), table(machine, results)));
+  console.error("The page is unchanged, because figures are missing.");
+  process.exitCode ??= 1;
+}
 
 /** Runs a row. If it fails, its only figure has the reason. */
 async function measure(row: string): Promise<RowResult> {

@@ -15,6 +15,8 @@ test.each([
   ["strem turns", "Unknown row strem. Available rows: "],
   ["--minutes 0", "above 0"],
   ["--tiny rooms", "applies only"],
+  ["--write start", "only to the default rows"],
+  ["--write --tiny", "at their full size"],
 ])("%s is rejected", (line, message) => {
   expect(() => parseOptions(line.split(" "), ROWS)).toThrow(message);
 });

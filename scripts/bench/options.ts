@@ -1,7 +1,7 @@
 import { parseArgs } from "node:util";
 
 /** Rows of a run without names, in the order of the table. */
-export const DEFAULT_ROWS = ["start", "session", "repository", "landing"];
+const DEFAULT_ROWS = ["start", "session", "repository", "landing"];
 const GROWTH_ROWS = ["growth-turns", "growth-sessions", "growth-tenants"];
 /** Rows that support `--tiny`. */
 const WHOLE_ROWS = [...DEFAULT_ROWS, "large-repository", "claude-code", "review", "stream", "turns", "fan-out", "sync", ...GROWTH_ROWS];
@@ -12,6 +12,7 @@ const OPTIONS = {
   json: { type: "string" },
   minutes: { type: "string", default: "10" },
   tiny: { type: "boolean", default: false },
+  write: { type: "boolean", default: false },
 } as const;
 
 /** Options of `npm run bench`. docs/reference/benchmarks.md describes them. */
@@ -22,6 +23,8 @@ export interface Options {
   json: string | undefined;
   minutes: number;
   tiny: boolean;
+  /** Whether the table replaces that of docs/reference/benchmarks.md. */
+  write: boolean;
 }
 
 /**
@@ -32,7 +35,7 @@ export interface Options {
  */
 export function parseOptions(args: string[], available: readonly string[]): Options {
   const { positionals, values } = parseArgs({ args, allowPositionals: true, options: OPTIONS });
-  const { all, baseline, json, tiny } = values;
+  const { all, baseline, json, tiny, write } = values;
   const minutes = Number(values.minutes);
   if (!(minutes > 0 && minutes <= 1440)) throw new Error(`--minutes must be above 0 and at most 1440, not "${values.minutes}".`);
   const named = positionals.flatMap((name) => (name === "growth" ? GROWTH_ROWS : [name]));
@@ -41,5 +44,6 @@ export function parseOptions(args: string[], available: readonly string[]): Opti
   const selected = all ? [...new Set([...WHOLE_ROWS, ...available])] : named;
   const rows = selected.length > 0 ? selected : DEFAULT_ROWS;
   if (tiny && rows.some((row) => !WHOLE_ROWS.includes(row))) throw new Error(`--tiny applies only to ${WHOLE_ROWS.join(", ")}.`);
-  return { rows, baseline, json, minutes, tiny };
+  if (write && (tiny || selected.length > 0)) throw new Error("--write applies only to the default rows at their full size.");
+  return { rows, baseline, json, minutes, tiny, write };
 }

@@ -19,6 +19,13 @@ export function table({ cpu, cores, memoryGiB, node }: Machine, results: readonl
   ].join("\n");
 }
 
+/** Replaces the text below the heading "Results" of a page. Pure. @throws Error if the page lacks that section */
+export function withResults(page: string, text: string): string {
+  const section = /(?<=^## Results\n\n).*?(?=\n\n## )/ms;
+  if (!section.test(page)) throw new Error('The page has no section "Results".');
+  return page.replace(section, () => text);
+}
+
 /** Formats the lines of one row. Pure. */
 export function lines({ row, figures }: RowResult): string[] {
   return figures.map(({ name, value, unit, beside = [], target, note }, index) =>

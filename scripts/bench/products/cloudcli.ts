@@ -27,8 +27,8 @@ export async function installCloudCli(): Promise<string> {
   if (existsSync(join(folder, "node_modules/.package-lock.json"))) return command;
   progress(`installing CloudCLI in ${folder}`);
   await writeFiles(folder, { "package.json": JSON.stringify(MANIFEST) });
-  // Install scripts would run with a network. The optional packages are its own copies of the agents.
-  return promisify(execFile)("npm", ["install", "--ignore-scripts", "--omit=optional", "--no-audit", "--loglevel=error"], {
+  // Install scripts would run with a network.
+  return promisify(execFile)("npm", ["install", "--ignore-scripts", "--no-audit", "--loglevel=error"], {
     cwd: folder,
   }).then(
     () => command,

@@ -42,13 +42,13 @@ const figures = await withProducts(async (products) => {
   const idles = await forAllSystems(sessions, ({ pid }) => cpuTimeOf(pid, IDLE_MS / 1000, () => sleep(IDLE_MS)));
   const withAndWithout = (name: string) =>
     [
-      { key: "all", name, unit: "ms", beside },
-      { key: "own", name: `${name}, without agent and adapter`, unit: "ms" },
+      { key: "all", name: `${name}, CPU time`, unit: "ms", beside },
+      { key: "own", name: "the same, without agent and adapter", unit: "ms" },
     ] as const;
   return [
     ...compare(turns, withAndWithout("later turn")),
     ...compare(idles, withAndWithout("a second of an open, idle session")),
-    ...compare(lists, [{ key: "cpu", name: "`diminuendo sessions list`", unit: "ms", beside }]),
+    ...compare(lists, [{ key: "cpu", name: "`diminuendo sessions list`, CPU time", unit: "ms", beside }]),
   ];
 });
 report({ row: "session", figures });
@@ -65,6 +65,7 @@ async function open(product: Product): Promise<Session> {
     }
   };
   await turns(WARM_UP_TURNS);
+  await product.listSessions?.();
   await settle(server.pid, BRIEFLY);
   return { pid: server.pid, turns };
 }

@@ -6,7 +6,7 @@ import type { Product } from "../products/product.ts";
 import { progress, report } from "../result.ts";
 import { alternate, compare, forAllSystems, forEachSystem, type Sample } from "../whole/compare.ts";
 import { rounds, size } from "../whole/settings.ts";
-import { usageOf } from "../whole/usage.ts";
+import { settle, usageOf } from "../whole/usage.ts";
 
 /*
  * Measures products from their command to a page on which a task can be typed, and while that page is idle. Prints the result of the row.
@@ -38,20 +38,23 @@ const figures = await withProducts(async (products) => {
     await close();
     return { wall, cpu };
   };
-  progress("first starts");
-  await forEachSystem(products, start);
+  progress("warming up");
+  await forAllSystems(products, async (product) => {
+    const { pid, close } = await open(product);
+    // The first page also asks the agent for its models.
+    await settle(pid);
+    await close();
+  });
   progress("starts");
   const starts = await alternate(rounds(), products, start);
   progress("idle memory");
   const running = await forAllSystems(products, open);
-  for (let i = 0; i < 8; i++) {
-    console.error(i * 5, (await forEachSystem(running, async ({ pid }) => Math.round((await usageOf(pid)).residentMiB))).join());
-    await sleep(5000);
-  } // DEBUG
+  const { readTree } = await import("../../../server/agents/sandbox/limits/process-tree.ts"); const { readProc } = await import("../../../server/agents/process/process-table.ts"); // DEBUG
+  for (let i=0;i<4;i++){ await forEachSystem(running, async ({ pid }) => console.error(i*7, (await readTree(pid, 1e9)).map(p=>readProc(p.pid+"/cmdline").slice(-40).replaceAll("\0"," ")+" "+readProc(p.pid+"/status").match(/(VmRSS|RssAnon):\s+\d+/g)).join(" | "))); if(i<3) await sleep(7000);} // DEBUG
   const idles = await forEachSystem(running, ({ pid }) => usageOf(pid));
   return [
     ...compare(starts, [
-      { key: "cpu", name: "from the command to a usable page", unit: "ms", beside },
+      { key: "cpu", name: "from the command to a usable page, CPU time", unit: "ms", beside },
       { key: "wall", name: "the same, wall time", unit: "ms", beside },
     ]),
     ...compare<"residentMiB">(idles, [{ key: "residentMiB", name: "idle memory", unit: "MiB", beside }]),

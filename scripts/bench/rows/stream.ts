@@ -1,4 +1,4 @@
-import { inTemporaryFolder, Program } from "../processes.ts";
+import { inTemporaryFolder, Program, startIdleProcesses } from "../processes.ts";
 import { type Figure, progress, report } from "../result.ts";
 import { alternate, compare, forAllSystems, forEachSystem, type Lineup } from "../whole/compare.ts";
 import { type MeasuredGateway, SHELL_AGENT, withAndWithoutSandbox } from "../whole/gateway.ts";
@@ -9,6 +9,7 @@ import { AGENTS, MANY_AGENTS, StreamLoad } from "../whole/stream-load.ts";
  * Measures agents that stream text and tool calls to their watchers, through the gateway and through `floor.ts`.
  */
 
+await startIdleProcesses();
 const figures = await inTemporaryFolder((folder) => withAndWithoutSandbox(SHELL_AGENT, (gateways) => measure(gateways, folder)));
 report({ row: "stream", figures });
 process.exit(0);

@@ -1,5 +1,6 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { baselineTable, lines } from "../table.ts";
+import { baselineTable, lines, withResults } from "../table.ts";
 import { alternate, compare, type Lineup } from "./compare.ts";
 import { costBetween, type Usage } from "./usage.ts";
 
@@ -18,6 +19,12 @@ test("a figure stands beside each system that was measured, and beside the basel
   expect(lines(few)).toEqual(["| a | CPU | 6 ms | Bun 4 ms: 1.5 × |"]);
   expect(baselineTable([all, few]).split("\n").slice(2)).toEqual(["| a | CPU | 6 ms | 10 ms | 0.6 × |"]);
   expect(() => result({ cpu: Number.NaN })).toThrow('"CPU" is NaN');
+});
+
+test("a run replaces only the results of the benchmark's page", () => {
+  const page = readFileSync(new URL("../../../docs/reference/benchmarks.md", import.meta.url), "utf8");
+  const [before, after] = [page.slice(0, page.indexOf("## Results")), page.slice(page.indexOf("## Method"))];
+  expect(withResults(page, "Machine.\n\n| $& |")).toBe(`${before}## Results\n\nMachine.\n\n| $& |\n\n${after}`);
 });
 
 test("CPU time is exact for running threads, and includes those that have exited", () => {

@@ -27,12 +27,11 @@ export async function runIsolated(row: string, download: () => Promise<string>):
   await once(child, "close");
 }
 
-/** Prepares a program that `runIsolated` has started. @throws Error if this process has a network */
+/** Fills the namespace of a program that `runIsolated` has started with idle processes. @throws Error if this process has a network */
 export async function enterIsolation(): Promise<void> {
   if (!isIsolated()) throw new Error("Real agents must run without a network. Use npm run bench.");
   // Standard input closes when the row is killed. Exiting ends all processes of the namespace.
   process.stdin.once("end", () => process.exit(1)).resume();
-  // The namespace hides those of `main.ts`.
   await startIdleProcesses();
 }
 

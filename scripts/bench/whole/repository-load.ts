@@ -8,7 +8,7 @@ import { onPath } from "../../test/find-programs.ts";
 import { startBrowser } from "../browser.ts";
 import { cpuTimeOfChildren } from "../cpu-time.ts";
 import { GatewayClient } from "../gateway-client.ts";
-import { inTemporaryFolder } from "../processes.ts";
+import { inTemporaryFolder, startIdleProcesses } from "../processes.ts";
 import { type Figure, notMeasured, progress } from "../result.ts";
 import { alternate, compare, forAllSystems, forEachSystem, type Lineup, type Sample } from "./compare.ts";
 import { ConsoleUser } from "./console-user.ts";
@@ -55,6 +55,7 @@ interface System {
 /** Measures sessions in the console on a generated repository, beside plain git. */
 export async function measureRepository(plan: RepositoryPlan): Promise<Figure[]> {
   if (onPath("chromium") === null) return [notMeasured("sessions in the console", "Chromium is not installed")];
+  await startIdleProcesses();
   await using browser = await startBrowser();
   return [...(await measureCosts(browser, plan)), ...(plan.countsCommands ? await countCommands(browser) : [])];
 }
@@ -100,13 +101,13 @@ async function measure(plan: RepositoryPlan, systems: Lineup<System>): Promise<F
     ...compare(
       [first[index], index === 1 ? first[2] : undefined, first[0]],
       [
-        { key: "cpu", name: `first task${suffix}`, unit: "ms", beside: worktree },
+        { key: "cpu", name: `first task${suffix}, CPU time`, unit: "ms", beside: worktree },
         { key: "disk", name: `disk space of a session${suffix}`, unit: "MiB", beside: worktree },
       ],
     ),
     ...compare(
       [later[index], index === 1 ? later[2] : undefined, later[0]],
-      [{ key: "cpu", name: `turn that changes five files${suffix}`, unit: "ms", beside: status }],
+      [{ key: "cpu", name: `turn that changes five files${suffix}, CPU time`, unit: "ms", beside: status }],
     ),
   ];
   return [...figuresAt(1, ""), ...(systems[3] === undefined ? [] : figuresAt(3, ", in a sandbox"))];
