@@ -77,13 +77,6 @@ async function cpuTimeOf(pid: number, parts: number, load: () => Promise<unknown
   const before = await read();
   await load();
   const after = await read();
-  console.error(
-    pid,
-    costBetween(before.all, after.all).cpuMs / parts,
-    costBetween(before.own, after.own).cpuMs / parts,
-    after.all.residentMiB,
-    after.own.residentMiB,
-  ); // DEBUG
   return { all: costBetween(before.all, after.all).cpuMs / parts, own: costBetween(before.own, after.own).cpuMs / parts };
 }
 

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { MeasuredPage, startBrowser } from "../browser.ts";
 import { cpuTimeOfChildren } from "../cpu-time.ts";
+import { residentKiB } from "../processes.ts";
 import { OTHER_PRODUCTS as beside, withProducts } from "../products/lineup.ts";
 import type { Product } from "../products/product.ts";
 import { progress, report } from "../result.ts";
@@ -17,20 +18,15 @@ const IDLE_MS = size(20_000, 0);
 
 const figures = await withProducts(async (products) => {
   await using browser = await startBrowser();
-  /** Starts a product in a new profile of the browser. Returns a function that ends both. */
+  /** Starts a product in a new profile of the browser. Returns its costs, and a function that ends both. */
   const open = async (product: Product) => {
     const { page } = await MeasuredPage.open(browser);
     const [began, ofCommands] = [performance.now(), cpuTimeOfChildren()];
     const server = await product.start();
-    await server.show(page).catch(async (e) => {
-      await page.screenshot({ path: "/tmp/bench-shot.png" });
-      throw e;
-    }); // DEBUG
+    await server.show(page);
     const wall = performance.now() - began;
     // `diminuendo` exits, and leaves the gateway running.
     const cpu = (await usageOf(server.pid)).cpuMs + cpuTimeOfChildren() - ofCommands;
-    console.error(cpu, wall, cpuTimeOfChildren() - ofCommands);
-    await page.screenshot({ path: `/tmp/bench-shot${products.indexOf(product)}.png` }); // DEBUG
     return { pid: server.pid, wall, cpu, close: () => page.context().close().then(server.stop) };
   };
   const start = async (product: Product): Promise<Sample<"wall" | "cpu">> => {
@@ -49,15 +45,17 @@ const figures = await withProducts(async (products) => {
   const starts = await alternate(rounds(), products, start);
   progress("idle memory");
   const running = await forAllSystems(products, open);
-  const { readTree } = await import("../../../server/agents/sandbox/limits/process-tree.ts"); const { readProc } = await import("../../../server/agents/process/process-table.ts"); // DEBUG
-  for (let i=0;i<4;i++){ await forEachSystem(running, async ({ pid }) => console.error(i*7, (await readTree(pid, 1e9)).map(p=>readProc(p.pid+"/cmdline").slice(-40).replaceAll("\0"," ")+" "+readProc(p.pid+"/status").match(/(VmRSS|RssAnon):\s+\d+/g)).join(" | "))); if(i<3) await sleep(7000);} // DEBUG
-  const idles = await forEachSystem(running, ({ pid }) => usageOf(pid));
+  await sleep(IDLE_MS);
+  const idles = await forEachSystem(running, async ({ pid }) => ({ all: (await usageOf(pid)).residentMiB, main: residentKiB(pid) / 1024 }));
   return [
     ...compare(starts, [
       { key: "cpu", name: "from the command to a usable page, CPU time", unit: "ms", beside },
       { key: "wall", name: "the same, wall time", unit: "ms", beside },
     ]),
-    ...compare<"residentMiB">(idles, [{ key: "residentMiB", name: "idle memory", unit: "MiB", beside }]),
+    ...compare(idles, [
+      { key: "all", name: "idle memory", unit: "MiB", beside },
+      { key: "main", name: "of this, the gateway's own process", unit: "MiB" },
+    ]),
   ];
 });
 report({ row: "start", figures });
