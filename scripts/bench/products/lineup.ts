@@ -1,6 +1,7 @@
 import { mkdir, mkdtemp, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
+import { readProc } from "../../../server/agents/process/process-table.ts";
 import { API_KEY } from "../../verify-agents/model/model-api.ts";
 import { ScriptedModel } from "../../verify-agents/model/scripted-model.ts";
 import { AGENTS } from "../../verify-agents/rig/agents.ts";
@@ -18,6 +19,11 @@ import type { Desk, Product } from "./product.ts";
 
 /** The products that follow the baseline in the lineup. */
 export const OTHER_PRODUCTS = [{ name: "CloudCLI" }, { name: "OpenCode" }];
+
+/** Whether a process is Claude Code or its adapter. */
+export function isClaude({ pid, name }: { pid: number; name: string }): boolean {
+  return name === "claude" || readProc(`${pid}/cmdline`).includes("claude-agent-acp");
+}
 
 /**
  * Runs a measurement with this checkout, the baseline and the other products. They share a repository of 5,000 files and a scripted

@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { readProc } from "../../../server/agents/process/process-table.ts";
 import { cpuTimeOfChildren } from "../cpu-time.ts";
-import { OTHER_PRODUCTS as beside, withProducts } from "../products/lineup.ts";
+import { OTHER_PRODUCTS as beside, isClaude, withProducts } from "../products/lineup.ts";
 import { ANSWER, type Product } from "../products/product.ts";
 import { progress, report } from "../result.ts";
 import { alternate, compare, forAllSystems, type Sample } from "../whole/compare.ts";
@@ -72,8 +71,7 @@ async function open(product: Product): Promise<Session> {
 
 /** Returns the CPU time of a load, divided by its parts: that of all processes of a product, and that without the adapter and its agent. */
 async function cpuTimeOf(pid: number, parts: number, load: () => Promise<unknown>): Promise<Sample<"all" | "own">> {
-  const isAdapter = (process: { pid: number }) => readProc(`${process.pid}/cmdline`).includes("claude-agent-acp");
-  const read = async () => ({ all: await usageOf(pid, () => false), own: await usageOf(pid, isAdapter) });
+  const read = async () => ({ all: await usageOf(pid, () => false), own: await usageOf(pid, isClaude) });
   const before = await read();
   await load();
   const after = await read();

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { MeasuredPage, startBrowser } from "../browser.ts";
 import { cpuTimeOfChildren } from "../cpu-time.ts";
 import { residentKiB } from "../processes.ts";
-import { OTHER_PRODUCTS as beside, withProducts } from "../products/lineup.ts";
+import { OTHER_PRODUCTS as beside, isClaude, withProducts } from "../products/lineup.ts";
 import type { Product } from "../products/product.ts";
 import { progress, report } from "../result.ts";
 import { alternate, compare, forAllSystems, forEachSystem, type Sample } from "../whole/compare.ts";
@@ -26,7 +26,7 @@ const figures = await withProducts(async (products) => {
     await server.show(page);
     const wall = performance.now() - began;
     // `diminuendo` exits, and leaves the gateway running.
-    const cpu = (await usageOf(server.pid)).cpuMs + cpuTimeOfChildren() - ofCommands;
+    const cpu = (await usageOf(server.pid, isClaude)).cpuMs + cpuTimeOfChildren() - ofCommands;
     return { pid: server.pid, wall, cpu, close: () => page.context().close().then(server.stop) };
   };
   const start = async (product: Product): Promise<Sample<"wall" | "cpu">> => {
@@ -37,7 +37,7 @@ const figures = await withProducts(async (products) => {
   progress("warming up");
   await forAllSystems(products, async (product) => {
     const { pid, close } = await open(product);
-    // The first page also asks the agent for its models.
+    // Let the first start finish its background work, and fill its caches.
     await settle(pid);
     await close();
   });
