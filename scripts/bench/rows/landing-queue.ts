@@ -1,20 +1,21 @@
 import { type Figure, progress, report } from "../result.ts";
 import { compare, forEachSystem } from "../whole/compare.ts";
 import { CHECKOUTS } from "../whole/gateway.ts";
-import { BREAK, land, SUITE_SECONDS, type Workload } from "../whole/landing-load.ts";
+import { BREAK, independentTasks, land, type Workload } from "../whole/landing-load.ts";
 
 /* Counts what the queue needs to land tasks that are approved together. */
 
+const SUITE_SECONDS = 3;
+
 const numbers = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
-const addFeature = (number: number) => `echo ${number} > feature-${number}.txt`;
 const json = (value: object) => `${JSON.stringify(value, null, 2)}\n`;
 
 const WORKLOADS: readonly (Workload & { name: string; maxRuns?: number; maxRepairs?: number })[] = [
-  { name: "20 independent tasks", tasks: numbers(20).map(addFeature), maxRuns: 3 },
-  { name: "the same, one broken", tasks: numbers(20).map(addFeature).with(10, BREAK), maxRuns: 13 },
+  { name: "20 independent tasks", tasks: independentTasks(20), maxRuns: 3 },
+  { name: "the same, one broken", tasks: independentTasks(20).with(10, BREAK), maxRuns: 13 },
   {
     name: "10 tasks that share a changelog",
-    tasks: numbers(10).map((number) => `${addFeature(number)}; echo '- Feature ${number}.' >> CHANGELOG.md`),
+    tasks: independentTasks(10).map((task, index) => `${task}; echo '- Feature ${index}.' >> CHANGELOG.md`),
     maxRepairs: 10,
   },
   {
@@ -35,7 +36,7 @@ const WORKLOADS: readonly (Workload & { name: string; maxRuns?: number; maxRepai
 const figures: Figure[] = [];
 for (const { name, maxRuns, maxRepairs, ...workload } of WORKLOADS) {
   progress(name);
-  const [ours, baseline] = await forEachSystem(CHECKOUTS, (checkout) => land(checkout, workload));
+  const [ours, baseline] = await forEachSystem(CHECKOUTS, (checkout) => land(checkout, { ...workload, suiteSeconds: SUITE_SECONDS }));
   const { tasks } = workload;
   const oneByOne = { runs: tasks.length, seconds: tasks.length * SUITE_SECONDS, repairs: 0, held: 0, commands: 0 };
   const atMost = (value: number | undefined) => value !== undefined && { target: { at: "most", value } as const };

@@ -6,7 +6,7 @@ import { rounds, size } from "../whole/settings.ts";
 
 const figures = await measureRepository({
   files: size(5000, 50),
-  sessions: rounds(),
+  sessions: rounds(1),
   turnsPerRound: size(2, 1),
   countsCommands: true,
   skipsSandbox: true,

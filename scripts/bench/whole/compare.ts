@@ -23,7 +23,7 @@ export async function forEachSystem<System, T>(systems: Lineup<System>, run: (sy
   return results;
 }
 
-/** Calls a function for all available systems at once. For preparations, whose cost is not measured. */
+/** Calls a function for all available systems at once. For preparations, and for measurements that do not disturb each other. */
 export function forAllSystems<System, T>(systems: Lineup<System>, run: (system: System) => Promise<T>): Promise<Lineup<T>> {
   return Promise.all(systems.map((system) => (system === undefined ? undefined : run(system))));
 }

@@ -18,12 +18,13 @@ export interface Workload {
   readonly tasks: readonly string[];
   readonly files?: Readonly<Record<string, string>>;
   readonly fixCommand?: string;
+  /** Duration of a test run; 0 by default. */
+  readonly suiteSeconds?: number;
 }
 
 /** Totals of a workload, except for `commands`, which counts the git commands of one task. */
 export type LandingCounts = Sample<"runs" | "repairs" | "held" | "commands" | "seconds">;
 
-export const SUITE_SECONDS = 3;
 const POLL_MS = 200;
 /** The agent's repair. It keeps both sides of a conflict, and changes nothing else, so a broken task stays held. */
 const KEEP_BOTH = `for file in $(${GIT} diff --name-only --diff-filter=U); do sed -i -E '/^[|]{7}/,/^={7}/d; /^(<{7}|={7}|>{7})/d' "$file"; done`;
@@ -32,6 +33,11 @@ const AGENT = { ...SHELL_AGENT, env: { SCRIPT: `case $PROMPT in *"the gateway is
 export const BREAK = "touch broken";
 /** Prints a summary, as test runners do. With output that shows no test, each repair costs a further run for comparison. */
 const VERDICT = "if [ -e broken ]; then echo '1 failed'; exit 1; fi; echo '1 passed'";
+
+/** Returns tasks that each add another file. Pure. */
+export function independentTasks(count: number): string[] {
+  return Array.from({ length: count }, (_, index) => `echo ${index} > feature-${index}.txt`);
+}
 
 /** Lands the tasks of a workload with a new gateway of a checkout. */
 export function land(checkout: string, workload: Workload): Promise<LandingCounts> {
@@ -46,7 +52,7 @@ export function land(checkout: string, workload: Workload): Promise<LandingCount
 /** @throws Error if the broken task lands */
 async function measure(
   { pid, port }: MeasuredGateway,
-  { tasks, files, fixCommand }: Workload,
+  { tasks, files, fixCommand, suiteSeconds = 0 }: Workload,
   folder: string,
   commandsOf: GitLog["commandsOf"],
 ): Promise<LandingCounts> {
@@ -55,7 +61,7 @@ async function measure(
   await commitFolder(project);
   const source = await registerRepository(port, project);
   // A real suite outlasts the approvals. Waiting for them keeps the counts independent of the machine's speed.
-  const wait = `sleep ${SUITE_SECONDS}; until [ -e '${approvedFile}' ]; do sleep 0.1; done`;
+  const wait = `sleep ${suiteSeconds}; until [ -e '${approvedFile}' ]; do sleep 0.1; done`;
   const testCommand = `echo >> '${runsFile}'; ${wait}; ${VERDICT}`;
   await callRest(port, "PATCH", `/repositories/${source.repositoryId}`, { testCommand, fixCommand });
   const sessions: string[] = [];

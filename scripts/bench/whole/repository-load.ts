@@ -10,7 +10,7 @@ import { cpuTimeOfChildren } from "../cpu-time.ts";
 import { GatewayClient } from "../gateway-client.ts";
 import { inTemporaryFolder, startIdleProcesses } from "../processes.ts";
 import { type Figure, notMeasured, progress } from "../result.ts";
-import { alternate, compare, forAllSystems, forEachSystem, type Lineup, type Sample } from "./compare.ts";
+import { alternate, compare, forAllSystems, type Lineup, type Sample } from "./compare.ts";
 import { ConsoleUser } from "./console-user.ts";
 import { joinSession } from "./echo-load.ts";
 import { CHECKOUTS, type MeasuredGateway, SHELL_AGENT, withAndWithoutSandbox } from "./gateway.ts";
@@ -62,7 +62,7 @@ export async function measureRepository(plan: RepositoryPlan): Promise<Figure[]>
 
 async function countCommands(browser: Browser): Promise<Figure[]> {
   progress("counting git commands");
-  const counts = await forEachSystem(CHECKOUTS, async (checkout) => {
+  const counts = await forAllSystems(CHECKOUTS, async (checkout) => {
     const { first, later } = await traceGit(browser, checkout, EDIT);
     return { first: first.length, later: later.length };
   });
