@@ -12,12 +12,10 @@ import { fileURLToPath } from "node:url";
 const PROGRAMS = ["./main.ts", "./dist/conformance/main.js", "../dist/conformance/main.js"].map((path) => new URL(path, import.meta.url));
 const PROGRAM = PROGRAMS.find((url) => existsSync(url)) ?? PROGRAMS[0];
 const IS_CHECKOUT = PROGRAM === PROGRAMS[0];
-/** The oldest version that runs the suite, as major and minor number. */
-const NEEDED = IS_CHECKOUT ? [24, 0] : [22, 13];
+const MIN_NODE = 26;
 const OWN_NODE = fileURLToPath(new URL("../node_modules/node/bin/node", import.meta.url));
 
-const [major, minor] = process.versions.node.split(".").map(Number);
-if (major > NEEDED[0] || (major === NEEDED[0] && minor >= NEEDED[1])) {
+if (Number.parseInt(process.versions.node, 10) >= MIN_NODE) {
   process.argv.splice(1, 1, fileURLToPath(PROGRAM));
   await import(PROGRAM.href);
 } else if (IS_CHECKOUT && existsSync(OWN_NODE)) {
@@ -29,8 +27,7 @@ if (major > NEEDED[0] || (major === NEEDED[0] && minor >= NEEDED[1])) {
     process.kill(process.pid, signal);
   });
 } else {
-  const needed = NEEDED[1] === 0 ? NEEDED[0] : NEEDED.join(".");
   const remedy = IS_CHECKOUT ? "npm ci in its folder installs one." : "Put a newer one first in your PATH.";
-  console.error(`diminuendo-conformance needs Node.js ${needed} or newer, and this is ${process.version}. ${remedy}`);
+  console.error(`diminuendo-conformance needs Node.js ${MIN_NODE} or newer, and this is ${process.version}. ${remedy}`);
   process.exitCode = 1;
 }

@@ -1,6 +1,6 @@
 # Build it from the root of the repository: docker build -f deploy/Dockerfile -t diminuendo .
 
-FROM node:24-bookworm-slim AS build
+FROM node:26-bookworm-slim AS build
 WORKDIR /source
 COPY . .
 RUN npm ci
@@ -14,7 +14,7 @@ RUN mv node_modules/sqlite-vec-linux-* node_modules/@lydell/node-pty-linux-* . \
   && mv node-pty-linux-* node_modules/@lydell \
   && find node_modules -type f \( -name '*.map' -o -name '*.d.ts' -o -name '*.d.mts' -o -name '*.d.cts' \) -delete
 
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 # tini reaps the processes that agents leave behind. git clones repositories into workspaces. bubblewrap starts sandboxes.
 # The other packages are tools that agents expect. docs/operate/image.md shows how to add more.
 RUN apt-get update \

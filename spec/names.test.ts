@@ -92,8 +92,8 @@ const keys = fc
   )
   .map((parts) => parts.join(""));
 
-test("a namespace is what the rule allows, and nothing else", () => {
-  fc.assert(
+test("a namespace is what the rule allows, and nothing else", async () => {
+  await fc.assert(
     fc.property(names, (text) => {
       expect([text, isNamespace(text)]).toEqual([text, obeysNamespaceRule(text)]);
     }),
@@ -101,8 +101,8 @@ test("a namespace is what the rule allows, and nothing else", () => {
   );
 });
 
-test("a key and a prefix are what the rule allows, and nothing else", () => {
-  fc.assert(
+test("a key and a prefix are what the rule allows, and nothing else", async () => {
+  await fc.assert(
     fc.property(keys, (text) => {
       expect([text, isKey(text), isPrefix(text)]).toEqual([text, obeysKeyRule(text), obeysPrefixRule(text)]);
     }),
@@ -117,11 +117,11 @@ test("what the gateway takes for a key of its configuration is what the store ta
 
 test.each(["Namespace", "Key", "KeyPrefix", "Actor"] as const)(
   "the pattern of %s means the same read by UTF-16 units and by code points",
-  (name) => {
+  async (name) => {
     const { pattern } = SCALARS[name];
     const byUnits = new RegExp(pattern);
     const byPoints = new RegExp(pattern, "u");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(names, keys), (text) => {
         expect([text, byPoints.test(text)]).toEqual([text, byUnits.test(text)]);
       }),
@@ -145,8 +145,8 @@ test("no text is so made that its judgement would not end", () => {
   }
 });
 
-test("what survives a journey through a URL is all that a key may be", () => {
-  fc.assert(
+test("what survives a journey through a URL is all that a key may be", async () => {
+  await fc.assert(
     fc.property(keys.filter(obeysKeyRule), (key) => {
       const url = new URL(`http://node/api/v1/kv/n/${encodeURIComponent(key)}`);
       expect(decodeURIComponent(url.pathname.slice("/api/v1/kv/n/".length))).toBe(key);

@@ -80,8 +80,8 @@ testChanged("a value carries no field that the spec does not name, at any depth"
   }
 });
 
-testChanged("a value is sound JSON whatever its texts hold", WRITTEN, ([, spec, type]) => {
-  fc.assert(
+testChanged("a value is sound JSON whatever its texts hold", WRITTEN, async ([, spec, type]) => {
+  await fc.assert(
     fc.property(valuesOf(spec, spec.definition(type)), (value) => {
       expect(JSON.parse(written(spec, type, value))).toStrictEqual(asJson(value));
     }),
@@ -89,8 +89,8 @@ testChanged("a value is sound JSON whatever its texts hold", WRITTEN, ([, spec, 
   );
 });
 
-test("no line break stands in what is written: it may travel as one line", () => {
-  fc.assert(
+test("no line break stands in what is written: it may travel as one line", async () => {
+  await fc.assert(
     fc.property(valuesOf(GATEWAY, GATEWAY.definition("ToolResult")), (value) => {
       expect(written(GATEWAY, "ToolResult", value)).not.toMatch(/[\r\n]/);
     }),

@@ -91,8 +91,8 @@ test("a field that stands below __proto__ is not taken for the message's own", (
   expect(GATEWAY.accepts("RenameSession", smuggled)).toBe(false);
 });
 
-test.each(CHECKED)("the validator of %s throws at no JSON, and says why it rejects it", (_, spec, type) => {
-  fc.assert(
+test.each(CHECKED)("the validator of %s throws at no JSON, and says why it rejects it", async (_, spec, type) => {
+  await fc.assert(
     fc.property(fc.oneof(fc.jsonValue(), fc.anything({ withNullPrototype: false })), (value) => {
       const validate = spec.standalone.get(type);
       const accepted = validate?.(JSON.parse(JSON.stringify(value ?? null) ?? "null"));
@@ -130,8 +130,8 @@ function removed(value: unknown, pointer: string): unknown {
   return copy;
 }
 
-test.each(WIRE)("the three validators of %s agree on any value", (_, spec, type) => {
-  fc.assert(
+test.each(WIRE)("the three validators of %s agree on any value", async (_, spec, type) => {
+  await fc.assert(
     fc.property(broken(spec, type), (value) => {
       const verdict = officialValidator(type, spec.name)(structuredClone(value));
       expect(modelValidator(type, spec.name)(structuredClone(value))).toBe(verdict);

@@ -22,7 +22,7 @@ jobs:
       matrix:
         shard: [1, 2, 3, 4]
     container:
-      # The script installs Debian's packages. `npm ci` adds Node.js 24, and some tests need an old version beside it.
+      # The script installs Debian's packages. `npm ci` adds Node.js 26, and some tests need an old version beside it.
       image: node:20-bookworm
       # Tests create namespaces and mounts, and wait until killed processes are reaped.
       options: --privileged --init --shm-size 2g

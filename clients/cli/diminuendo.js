@@ -23,11 +23,7 @@ const OPEN = "server/app/commands/open/main";
 const ROOT = new URL("../../", import.meta.url);
 /** A checkout runs the TypeScript sources. A package runs compiled files, as Node.js runs no TypeScript below node_modules. */
 const IS_CHECKOUT = existsSync(new URL("clients/cli/chat.ts", ROOT));
-const [MAJOR, MINOR] = process.versions.node.split(".").map(Number);
-/** Earlier versions lack `process.threadCpuUsage`, `process.execve`, or Node-API 10, without which SQLite crashes the process. */
-const NEEDED_BY_PACKAGE = MAJOR === 23 ? [23, 11] : [22, 19];
-/** The minimum Node.js version, as major and minor number. */
-const NEEDED = IS_CHECKOUT ? [24, 0] : NEEDED_BY_PACKAGE;
+const MIN_NODE = 26;
 const OWN_NODE = fileURLToPath(new URL("node_modules/node/bin/node", ROOT));
 const PASSED_ON = ["SIGINT", "SIGTERM", "SIGHUP", "SIGUSR2"];
 const EXIT_FAILURE = 1;
@@ -36,7 +32,7 @@ const words = process.argv.slice(2);
 const [name, ...args] = words;
 
 if (name === "--version") console.log(JSON.parse(readFileSync(new URL("package.json", ROOT), "utf8")).version);
-else if (isTooOld()) runElsewhere();
+else if (Number.parseInt(process.versions.node, 10) < MIN_NODE) runElsewhere();
 // Without the code of the other commands, the gateway starts faster and takes less memory.
 else if (name === "start" && args.length === 0) await run(GATEWAY);
 else if (PROGRAMS.has(name)) await run(PROGRAMS.get(name), args);
@@ -47,12 +43,8 @@ async function runCommand() {
   if (next !== null) await run(next, args);
 }
 
-function isTooOld() {
-  return MAJOR < NEEDED[0] || (MAJOR === NEEDED[0] && MINOR < NEEDED[1]);
-}
-
 async function run(program, args = []) {
-  module.enableCompileCache?.();
+  module.enableCompileCache();
   const url = await urlOf(program);
   process.argv = [process.execPath, fileURLToPath(url), ...args];
   return import(url.href);
@@ -70,9 +62,8 @@ async function urlOf(program) {
 
 function runElsewhere() {
   if (!IS_CHECKOUT || !existsSync(OWN_NODE)) {
-    const needed = NEEDED[1] === 0 ? NEEDED[0] : NEEDED.join(".");
     const remedy = IS_CHECKOUT ? "npm ci in its folder installs one." : "Put a newer one first in your PATH.";
-    console.error(`diminuendo needs Node.js ${needed} or newer, and this is ${process.version}. ${remedy}`);
+    console.error(`diminuendo needs Node.js ${MIN_NODE} or newer, and this is ${process.version}. ${remedy}`);
     process.exitCode = EXIT_FAILURE;
     return;
   }

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { coloured, fewLines, harmless, oneLine, plain } from "./style.ts";
 
@@ -15,11 +15,11 @@ test.each([
   expect(harmless(text)).toBe(printed);
 });
 
-test("nothing that commands a terminal is ever printed", () => {
+test("nothing that commands a terminal is ever printed", async () => {
   const text = fc.string({
     unit: fc.oneof(fc.constantFrom("\u001b", "[", "]", "m", ";", "2", "J", "\u0007", "\r", "\u009b"), fc.string()),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(text, (anything) => {
       expect(harmless(anything)).not.toMatch(/(?![\n\t])\p{Cc}/u);
     }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { compareLines, type DiffLine, diffLines, tracedLines } from "./line-diff.ts";
 
@@ -19,8 +19,8 @@ test.each<[string | null, string, string[]]>([
 
 const lines = fc.array(fc.constantFrom("a", "b", "c", "d"), { maxLength: 30 });
 
-test("what is kept and added makes the new text, what is kept and removed the old one", () => {
-  fc.assert(
+test("what is kept and added makes the new text, what is kept and removed the old one", async () => {
+  await fc.assert(
     fc.property(lines, lines, (before, after) => {
       // Long runs of unchanged lines are omitted, so do not compare across a gap.
       const diff = diffLines(before.map((line) => `${line}\n`).join(""), after.map((line) => `${line}\n`).join(""));
@@ -32,8 +32,8 @@ test("what is kept and added makes the new text, what is kept and removed the ol
   );
 });
 
-test("no more lines change than must", () => {
-  fc.assert(
+test("no more lines change than must", async () => {
+  await fc.assert(
     fc.property(lines, fc.nat(29), (before, place) => {
       const after = before.toSpliced(place, 1);
       const diff = diffLines(before.join("\n"), after.join("\n"));

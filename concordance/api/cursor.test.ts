@@ -1,9 +1,9 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeCursor, encodeCursor } from "./cursor.ts";
 
-test("a cursor encodes any key", () => {
-  fc.assert(
+test("a cursor encodes any key", async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: "grapheme" }), (key) => {
       expect(decodeCursor(encodeCursor(key))).toBe(key);
     }),

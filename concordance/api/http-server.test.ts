@@ -17,8 +17,7 @@ const ENTRY = "/api/v1/kv/n/k";
 const CHANGES = "/api/v1/changes?namespace=n&since=0&waitMs=30000";
 const AUTHORIZATION = "authorization: Bearer dev\r\n";
 
-// Node 22.13 ignores the option that newer versions have for upgrades.
-const server = createServer({ ...SERVER_OPTIONS, shouldUpgradeCallback: undefined });
+const server = createServer(SERVER_OPTIONS);
 const agent = new Agent({ keepAlive: true, maxSockets: 1 });
 const entry = { namespace: "n", key: "k", value: "1", version: 1, revision: 1, updatedBy: "a", updatedAt: 0, expiresAt: null };
 /** Keys that were set, in order. */

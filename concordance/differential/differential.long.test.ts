@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect } from "vitest";
 import { freePort } from "../../scripts/test/free-port.ts";
 import { has, testWith } from "../../scripts/test/needs.ts";
@@ -76,7 +76,7 @@ withEtcd(
   { timeout: TIMEOUT_MS },
   async () => {
     let [steps, conflicts, events] = [0, 0, 0];
-    const property = fc.asyncProperty(sequence, async (given: Step[]) => {
+    const property = fc.property(sequence, async (given: Step[]) => {
       const [theirs, one, many] = await outcomes(given, [oneNode(), stream]);
       expect(one).toEqual(theirs);
       expect(many).toEqual(theirs);
@@ -110,12 +110,11 @@ const DEFECTS: Readonly<Record<string, (road: Transport) => Transport>> = {
 
 withEtcd.for(Object.keys(DEFECTS))("detects a store that %s", async (defect) => {
   const broken = DEFECTS[defect]?.(oneNode()) ?? oneNode();
-  const property = fc.asyncProperty(sequence, async (given: Step[]) => {
+  const property = fc.property(sequence, async (given: Step[]) => {
     const [theirs, ours] = await outcomes(given, [broken]);
     expect(ours).toEqual(theirs);
   });
-  const { failed } = await fc.check(property, { seed: 1, numRuns: 20, endOnFailure: true });
-  expect(failed).toBe(true);
+  await expect(fc.assert(property, { seed: 1, numRuns: 20, endOnFailure: true })).rejects.toThrow("Property failed");
 });
 
 withEtcd("by design: versions continue after a deletion, those of etcd restart at 1", async () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** Namespace and key of an entry. The namespace is relative to that of the sequence. */
 export interface EntryAddress {

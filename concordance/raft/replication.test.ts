@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { AppendRequest, Message } from "./messages.ts";
 import { entriesOf, shape, TestCluster, withLog } from "./testing/test-cluster.ts";
@@ -41,8 +41,8 @@ test.each(FIGURE_7)("a leader makes the log of follower $name in figure 7 equal 
   expect(lab.node("b").commit).toBe(11);
 });
 
-test("logs that differ are matched in a few round trips, by whole terms", () => {
-  fc.assert(
+test("logs that differ are matched in a few round trips, by whole terms", async () => {
+  await fc.assert(
     fc.property(terms(1), terms(2), terms(3), (common, left, right) => {
       const above = common.at(-1) ?? 0;
       const [mine, theirs] = [left, right].map((own) => [...common, ...own.filter((term) => term > above)]);

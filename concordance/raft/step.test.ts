@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { createRaft } from "./create-raft.ts";
 import type { Input } from "./input.ts";
@@ -25,8 +25,8 @@ test("a clock that is set back neither stops elections nor triggers deadlines", 
   expect(lab.node("a").role).toBe("pre_candidate");
 });
 
-test("equal inputs produce equal outputs", () => {
-  fc.assert(
+test("equal inputs produce equal outputs", async () => {
+  await fc.assert(
     fc.property(fc.array(anyInput(), { maxLength: 60 }), (inputs) => {
       expect(play(inputs)).toEqual(play(inputs));
     }),
@@ -34,8 +34,8 @@ test("equal inputs produce equal outputs", () => {
   );
 });
 
-test("terms and commit indexes never decrease, and a node votes once per term, for any input", () => {
-  fc.assert(
+test("terms and commit indexes never decrease, and a node votes once per term, for any input", async () => {
+  await fc.assert(
     fc.property(fc.array(anyInput(), { maxLength: 80 }), (inputs) => {
       const raft = createRaft({ id: "a", cluster: "lab" }, bootstrapped(voters("a", "b", "c")));
       const votes = new Map<number, string>();

@@ -1,9 +1,9 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Timeline } from "./timeline.ts";
 
-test("events run in order of time, and those of the same time in the order in which they were scheduled", () => {
-  fc.assert(
+test("events run in order of time, and those of the same time in the order in which they were scheduled", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 20 })), (delays) => {
       const timeline = new Timeline();
       const happened: [number, number][] = [];

@@ -1,12 +1,12 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Command, EncodedCommand } from "./command.ts";
 import { command as anyCommand, check, commandAt, remove, set } from "./testing/commands.ts";
 
 const decode = (text: string) => new EncodedCommand(text).decode();
 
-test("a command is decoded unchanged", () => {
-  fc.assert(
+test("a command is decoded unchanged", async () => {
+  await fc.assert(
     fc.property(anyCommand, (command) => {
       expect(decode(EncodedCommand.of(command).text)).toStrictEqual(command);
     }),
@@ -18,8 +18,8 @@ test("a value stays identical, even with unusual formatting", () => {
   expect(decode(EncodedCommand.of(commandAt(1, set("k", value))).text)).toStrictEqual(commandAt(1, set("k", value)));
 });
 
-test("accepts all well-formed names", () => {
-  fc.assert(
+test("accepts all well-formed names", async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: "binary" }), fc.string({ unit: "binary" }), fc.string({ unit: "binary" }), (namespace, key, actor) => {
       const command: Command = { at: 0, actor, operations: [{ op: "delete", namespace, key }] };
       expect(decode(EncodedCommand.of(command).text)).toStrictEqual(command);
@@ -85,13 +85,13 @@ test.each([
   expect(() => encoded.decode()).toThrow(TypeError);
 });
 
-test("decoding any text returns a command that can be encoded again, or fails", () => {
+test("decoding any text returns a command that can be encoded again, or fails", async () => {
   const json = fc.oneof(
     fc.string(),
     fc.json(),
     anyCommand.map((command) => EncodedCommand.of(command).text.replace("k", '"')),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(json, (text) => {
       let command: Command;
       try {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { useSample } from "../../scripts/test/sample.ts";
 import type { Change } from "./change.ts";
@@ -12,8 +12,8 @@ const commands = fc.array(anyCommand, { minLength: 1, maxLength: 60, size: "max"
 
 const sample = useSample();
 
-test("commands have the same effect as on a naive store", () => {
-  fc.assert(
+test("commands have the same effect as on a naive store", async () => {
+  await fc.assert(
     fc.property(anyBounds, commands, (bounds, log) => {
       const machine = new KvMachine({ bounds });
       const naive = new NaiveStore(bounds);
@@ -32,9 +32,9 @@ test("commands have the same effect as on a naive store", () => {
   );
 });
 
-test("reads return the same as a naive store, for any time", () => {
+test("reads return the same as a naive store, for any time", async () => {
   const time = fc.integer({ min: 0, max: 80 });
-  fc.assert(
+  await fc.assert(
     fc.property(anyBounds, commands, time, (bounds, log, now) => {
       const machine = new KvMachine({ bounds });
       const naive = new NaiveStore(bounds);
@@ -51,9 +51,9 @@ test("reads return the same as a naive store, for any time", () => {
   );
 });
 
-test("the pages of a list form the complete list in order, for any page size", () => {
+test("the pages of a list form the complete list in order, for any page size", async () => {
   const prefix = fc.constantFrom("", "k", "k/", "é", "nothing");
-  fc.assert(
+  await fc.assert(
     fc.property(commands, fc.integer({ min: 1, max: 9 }), prefix, fc.constantFrom(...NAMESPACES), (log, limit, prefix, namespace) => {
       const bounds = { changes: 5, valueLength: 1000 };
       const machine = new KvMachine({ bounds });
@@ -63,7 +63,7 @@ test("the pages of a list form the complete list in order, for any page size", (
         naive.apply(command);
       }
       const found: Change[] = [];
-      for (let more = true; more; ) {
+      for (let more = true; more;) {
         const after = found.at(-1)?.key;
         const page = machine.list(namespace, { prefix, limit, ...(after === undefined ? {} : { after }) }, 0);
         expect(page.items.length).toBeLessThanOrEqual(limit);
@@ -77,8 +77,8 @@ test("the pages of a list form the complete list in order, for any page size", (
   );
 });
 
-test("the pages of changes form the complete change log and split no revision", () => {
-  fc.assert(
+test("the pages of changes form the complete change log and split no revision", async () => {
+  await fc.assert(
     fc.property(
       anyBounds,
       commands,
@@ -100,7 +100,7 @@ test("the pages of changes form the complete change log and split no revision", 
           }
           const found: Change[] = [];
           let at = since;
-          for (let more = true; more; ) {
+          for (let more = true; more;) {
             const page = machine.changesSince(at, { limit, ...(namespace === undefined ? {} : { namespace }) });
             if (page.kind === "compacted") throw new Error("The cursor of a page was rejected.");
             const last = page.changes.at(-1)?.revision;
@@ -119,8 +119,8 @@ test("the pages of changes form the complete change log and split no revision", 
   );
 });
 
-test("a machine that was saved and loaded continues like one that was not", () => {
-  fc.assert(
+test("a machine that was saved and loaded continues like one that was not", async () => {
+  await fc.assert(
     fc.property(anyBounds, commands, commands, (bounds, before, after) => {
       const machine = new KvMachine({ bounds });
       for (const command of before) machine.apply(command);
@@ -139,9 +139,9 @@ test("a machine that was saved and loaded continues like one that was not", () =
   );
 });
 
-test("every record that is no longer kept is reported as dropped exactly once", () => {
+test("every record that is no longer kept is reported as dropped exactly once", async () => {
   const nameOf = ({ revision, position }: ChangePosition) => `${revision}/${position}`;
-  fc.assert(
+  await fc.assert(
     fc.property(anyBounds, commands, commands, (bounds, before, after) => {
       const original = new KvMachine({ bounds });
       for (const command of before) original.apply(command);

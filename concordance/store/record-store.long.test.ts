@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { useSample } from "../../scripts/test/sample.ts";
 import type { Change } from "./change.ts";
@@ -26,10 +26,10 @@ const change: fc.Arbitrary<Change> = fc
   })
   .map((fields) => ({ ...fields, value: fields.op === "set" ? fields.value : null }));
 
-test("records stay the same while others are added and removed", () => {
+test("records stay the same while others are added and removed", async () => {
   // A number selects a record to remove.
   const steps = fc.array(fc.oneof({ weight: 3, arbitrary: change }, { weight: 2, arbitrary: fc.nat() }), { maxLength: 200, size: "max" });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (all) => {
       const store = new RecordStore();
       const kept = new Map<RecordId, Change>();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../generated/concordance/limits.ts";
 import { useSample } from "../../scripts/test/sample.ts";
@@ -251,7 +251,7 @@ test("every subscriber receives every change once and in order, whenever it subs
     fc.record({ kind: fc.constant("subscribe" as const), back: fc.nat(5) }),
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 60 }), fc.boolean(), async (steps, takes) => {
+    fc.property(fc.array(step, { maxLength: 60 }), fc.boolean(), async (steps, takes) => {
       const { hub, write, machine } = world();
       const subscriptions: { listener: Listener; since: number }[] = [];
       const all: { namespace: string; revision: number; key: string }[] = [];

@@ -1,20 +1,20 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../generated/concordance/limits.ts";
 import { parseJson } from "./json.ts";
 
 const nested = (levels: number) => Buffer.from(`${"[".repeat(levels)}${"]".repeat(levels)}`);
 
-test("parses any JSON value unchanged", () => {
-  fc.assert(
+test("parses any JSON value unchanged", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 10 }), (value) => {
       expect(parseJson(Buffer.from(JSON.stringify(value)))).toEqual(JSON.parse(JSON.stringify(value)));
     }),
   );
 });
 
-test("any bytes are parsed or fail with INVALID_JSON", () => {
-  fc.assert(
+test("any bytes are parsed or fail with INVALID_JSON", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       try {
         parseJson(Buffer.from(bytes));

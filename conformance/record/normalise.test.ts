@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { useSample } from "../../scripts/test/sample.ts";
 import { schemasOf } from "../runner/check-context.ts";
@@ -48,8 +48,8 @@ function stepsOf(observed: readonly Observed[]): JsonObject[] {
     .map((line) => JSON.parse(line) as JsonObject);
 }
 
-test("the same conversation is the same trace, whatever the server made up, and however it cut its texts", () => {
-  fc.assert(
+test("the same conversation is the same trace, whatever the server made up, and however it cut its texts", async () => {
+  await fc.assert(
     fc.property(acts, fc.nat(1000), fc.nat(1000), (script, one, other) => {
       expect(written(talk(script, new World(other)))).toBe(written(talk(script, new World(one))));
     }),
@@ -59,7 +59,7 @@ test("the same conversation is the same trace, whatever the server made up, and 
 
 test("a trace matches what it was recorded from, and another run of the same conversation", async () => {
   await fc.assert(
-    fc.asyncProperty(acts, fc.nat(1000), fc.nat(1000), async (script, one, other) => {
+    fc.property(acts, fc.nat(1000), fc.nat(1000), async (script, one, other) => {
       const seen = talk(script, new World(one));
       await replayAgainst("gateway", written(seen), seen);
       await replayAgainst("gateway", written(seen), talk(script, new World(other)));
@@ -68,8 +68,8 @@ test("a trace matches what it was recorded from, and another run of the same con
   );
 });
 
-test("no token, and no id of one conversation, remains", () => {
-  fc.assert(
+test("no token, and no id of one conversation, remains", async () => {
+  await fc.assert(
     fc.property(acts, fc.nat(1000), (script, salt) => {
       const world = new World(salt);
       const trace = written(talk([...script, { act: "post", text: `my token is ${world.token}.` }], world));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Json } from "./format.ts";
 import { isObject, match, type Variables } from "./match.ts";
@@ -69,8 +69,8 @@ test("a matcher that there is not is a mistake of the trace, not of the server",
 /** JSON without keys that look like matchers. */
 const json = fc.jsonValue().filter((value) => !JSON.stringify(value).includes('"$')) as fc.Arbitrary<Json>;
 
-test("every value matches itself, and no value matches one that is changed", () => {
-  fc.assert(
+test("every value matches itself, and no value matches one that is changed", async () => {
+  await fc.assert(
     fc.property(json, json, (value, other) => {
       const same = JSON.parse(JSON.stringify(value)) as Json;
       expect(match(value, same, new Map())).toEqual([]);

@@ -129,7 +129,7 @@ return errors === 0;
 
 export const NewSessionRequest = validate18;
 const schema20 = {"$id":"acp://export/NewSessionRequest","$ref":"acp://schema/#/$defs/NewSessionRequest"};
-const schema21 = {"description":"Request parameters for creating a new session.\n\nSee protocol docs: [Creating a Session](https://agentclientprotocol.com/protocol/v1/session-setup#creating-a-session)","type":"object","properties":{"cwd":{"description":"The working directory for this session. Must be an absolute path.","type":"string"},"additionalDirectories":{"anyOf":[{"type":"null"},{"description":"Additional workspace roots for this session. Each path MUST be absolute.\n\nThese expand the session's filesystem scope without changing `cwd`, which\nremains the base for relative paths. When omitted or empty, no\nadditional roots are activated for the new session.","type":"array","items":{"type":"string"},"x-deserialize-default-on-null":true}]},"mcpServers":{"anyOf":[{"type":"null"},{"description":"List of MCP (Model Context Protocol) servers the agent should connect to.","type":"array","items":{"$ref":"acp://schema/#/$defs/McpServer"},"x-deserialize-default-on-null":true}]},"systemPrompt":{"description":"System-level instructions for the new session.\n\nOptional. Omitted and `null` are equivalent and mean the Agent uses its\nown default instructions. Clients MUST only send this when the Agent\nadvertises `sessionCapabilities.systemPrompt`.","anyOf":[{"$ref":"acp://schema/#/$defs/SystemPrompt"},{"type":"null"}]},"_meta":{}},"required":["cwd","mcpServers"],"x-side":"agent","x-method":"session/new"};
+const schema21 = {"description":"Request parameters for creating a new session.\n\nSee protocol docs: [Creating a Session](https://agentclientprotocol.com/protocol/v1/session-setup#creating-a-session)","type":"object","properties":{"cwd":{"description":"The working directory for this session. Must be an absolute path.","type":"string"},"additionalDirectories":{"anyOf":[{"type":"null"},{"description":"Additional workspace roots for this session. Each path MUST be absolute.\n\nThese expand the session's filesystem scope without changing `cwd`, which\nremains the base for relative paths. When omitted or empty, no\nadditional roots are activated for the new session.","type":"array","items":{"type":"string"},"x-deserialize-default-on-null":true}]},"mcpServers":{"anyOf":[{"type":"null"},{"description":"List of MCP (Model Context Protocol) servers the agent should connect to.","type":"array","items":{"$ref":"acp://schema/#/$defs/McpServer"},"x-deserialize-default-on-null":true}]},"systemPrompt":{"description":"System-level instructions for the new session.\n\nOptional. Omitted and `null` are equivalent and mean the Agent uses its\nown default instructions. Clients MUST only send this when the Agent\nadvertises `sessionCapabilities.systemPrompt`.","anyOf":[{"$ref":"acp://schema/#/$defs/SystemPrompt"},{"type":"null"}]},"configOptions":{"anyOf":[{"type":"null"},{"description":"Initial values for the new session's configuration options.\n\nClients MUST NOT send `configOptions` unless the Agent advertises\n`sessionCapabilities.options`. When they include the field, they MUST send an\narray. Omit it or send `[]` to use the Agent's defaults for the new session.\n\nThe Agent applies the entries in order, as if the Client had called\n`session/set_config_option` once per entry after setup.\n\nThe Agent MUST reject the request with `-32602` (Invalid params) if an entry does not\nmatch the schema or two entries have the same `configId`. It MUST ignore an entry if\nthe `configId` is unknown, the `type` does not match the option, or the option does\nnot accept the value at that point.\n\nThe Agent MUST return the values the session actually has in `configOptions` in the\nresponse. It SHOULD NOT send `config_option_update` notifications for these entries.\nIt SHOULD NOT send other `session/update` notifications caused by these entries\nbefore it responds.","type":"array","items":{"$ref":"acp://schema/#/$defs/InitialSessionConfigOption"},"x-deserialize-default-on-null":true}]},"_meta":{}},"required":["cwd","mcpServers"],"x-side":"agent","x-method":"session/new"};
 const schema22 = {"description":"Configuration for connecting to an MCP (Model Context Protocol) server.\n\nMCP servers provide tools and context that the agent can use when\nprocessing prompts.\n\nSee protocol docs: [MCP Servers](https://agentclientprotocol.com/protocol/v1/session-setup#mcp-servers)","anyOf":[{"description":"HTTP transport configuration\n\nOnly available when the Agent capabilities indicate `mcpCapabilities.http` is `true`.","type":"object","properties":{"type":{"type":"string","const":"http"}},"required":["type"],"allOf":[{"$ref":"acp://schema/#/$defs/McpServerHttp"}]},{"description":"SSE transport configuration\n\nOnly available when the Agent capabilities indicate `mcpCapabilities.sse` is `true`.","type":"object","properties":{"type":{"type":"string","const":"sse"}},"required":["type"],"allOf":[{"$ref":"acp://schema/#/$defs/McpServerSse"}]},{"title":"stdio","description":"Stdio transport configuration\n\nAll Agents MUST support this transport.","allOf":[{"$ref":"acp://schema/#/$defs/McpServerStdio"}]}]};
 const schema23 = {"description":"HTTP transport configuration for MCP.","type":"object","properties":{"name":{"description":"Human-readable name identifying this MCP server.","type":"string"},"url":{"description":"URL to the MCP server.","type":"string"},"headers":{"anyOf":[{"type":"null"},{"description":"HTTP headers to set when making requests to the MCP server.","type":"array","items":{"$ref":"acp://schema/#/$defs/HttpHeader"},"x-deserialize-default-on-null":true}]},"_meta":{}},"required":["name","url","headers"]};
 const schema24 = {"description":"An HTTP header to set when making requests to the MCP server.","type":"object","properties":{"name":{"description":"The name of the HTTP header.","type":"string"},"value":{"description":"The value to set for the HTTP header.","type":"string"},"_meta":{}},"required":["name","value"]};
@@ -1877,6 +1877,235 @@ validate28.errors = vErrors;
 return errors === 0;
 }
 
+const schema40 = {"description":"An initial value for a config option, sent in `configOptions` on a session setup request.\n\nAn entry has the parameters of `session/set_config_option` without `sessionId`. The Agent\nMUST ignore an entry with an unknown `configId`, a `type` that does not match the option,\nor a value that is not allowed. Unlike `session/set_config_option`, it does not reject the\nrequest.\n\nClients MUST NOT send `type: \"boolean\"` entries unless they advertised\n`clientCapabilities.session.configOptions.boolean`.\n\nSee protocol docs: [Initial values](https://agentclientprotocol.com/protocol/v1/session-config-options#initial-values)","type":"object","properties":{"configId":{"description":"The ID of the configuration option to set.","allOf":[{"$ref":"acp://schema/#/$defs/SessionConfigId"}]},"_meta":{}},"required":["configId"],"anyOf":[{"description":"A boolean value (`type: \"boolean\"`).","type":"object","properties":{"type":{"type":"string","const":"boolean"},"value":{"description":"The boolean value.","type":"boolean"}},"required":["type","value"]},{"title":"value_id","description":"A `SessionConfigValueId` string value.\n\nThis is the default when `type` is absent on the wire. Unknown `type`\nvalues with string payloads also gracefully deserialize into this\nvariant.","type":"object","properties":{"value":{"description":"The value ID.","allOf":[{"$ref":"acp://schema/#/$defs/SessionConfigValueId"}]}},"required":["value"],"not":{"properties":{"type":{"const":"boolean"}},"required":["type"]}}]};
+const schema41 = {"description":"Unique identifier for a session configuration option value.","type":"string"};
+const schema42 = {"description":"Unique identifier for a session configuration option.","type":"string"};
+
+function validate36(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+const _errs1 = errors;
+let valid0 = false;
+const _errs2 = errors;
+if(errors === _errs2){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.type === undefined) && (missing0 = "type")) || ((data.value === undefined) && (missing0 = "value"))){
+const err0 = {instancePath,schemaPath:"#/anyOf/0/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"};
+if(vErrors === null){
+vErrors = [err0];
+}
+else {
+vErrors.push(err0);
+}
+errors++;
+}
+else {
+if(data.type !== undefined){
+let data0 = data.type;
+const _errs4 = errors;
+if(typeof data0 !== "string"){
+const err1 = {instancePath:instancePath+"/type",schemaPath:"#/anyOf/0/properties/type/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err1];
+}
+else {
+vErrors.push(err1);
+}
+errors++;
+}
+if("boolean" !== data0){
+const err2 = {instancePath:instancePath+"/type",schemaPath:"#/anyOf/0/properties/type/const",keyword:"const",params:{allowedValue: "boolean"},message:"must be equal to constant"};
+if(vErrors === null){
+vErrors = [err2];
+}
+else {
+vErrors.push(err2);
+}
+errors++;
+}
+var valid1 = _errs4 === errors;
+}
+else {
+var valid1 = true;
+}
+if(valid1){
+if(data.value !== undefined){
+const _errs6 = errors;
+if(typeof data.value !== "boolean"){
+const err3 = {instancePath:instancePath+"/value",schemaPath:"#/anyOf/0/properties/value/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(vErrors === null){
+vErrors = [err3];
+}
+else {
+vErrors.push(err3);
+}
+errors++;
+}
+var valid1 = _errs6 === errors;
+}
+else {
+var valid1 = true;
+}
+}
+}
+}
+else {
+const err4 = {instancePath,schemaPath:"#/anyOf/0/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err4];
+}
+else {
+vErrors.push(err4);
+}
+errors++;
+}
+}
+var _valid0 = _errs2 === errors;
+valid0 = valid0 || _valid0;
+if(!valid0){
+const _errs8 = errors;
+const _errs10 = errors;
+const _errs11 = errors;
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing1;
+if((data.type === undefined) && (missing1 = "type")){
+const err5 = {};
+if(vErrors === null){
+vErrors = [err5];
+}
+else {
+vErrors.push(err5);
+}
+errors++;
+}
+else {
+if(data.type !== undefined){
+if("boolean" !== data.type){
+const err6 = {};
+if(vErrors === null){
+vErrors = [err6];
+}
+else {
+vErrors.push(err6);
+}
+errors++;
+}
+}
+}
+}
+var valid2 = _errs11 === errors;
+if(valid2){
+const err7 = {instancePath,schemaPath:"#/anyOf/1/not",keyword:"not",params:{},message:"must NOT be valid"};
+if(vErrors === null){
+vErrors = [err7];
+}
+else {
+vErrors.push(err7);
+}
+errors++;
+}
+else {
+errors = _errs10;
+if(vErrors !== null){
+if(_errs10){
+vErrors.length = _errs10;
+}
+else {
+vErrors = null;
+}
+}
+}
+if(errors === _errs8){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing2;
+if((data.value === undefined) && (missing2 = "value")){
+const err8 = {instancePath,schemaPath:"#/anyOf/1/required",keyword:"required",params:{missingProperty: missing2},message:"must have required property '"+missing2+"'"};
+if(vErrors === null){
+vErrors = [err8];
+}
+else {
+vErrors.push(err8);
+}
+errors++;
+}
+else {
+if(data.value !== undefined){
+if(typeof data.value !== "string"){
+const err9 = {instancePath:instancePath+"/value",schemaPath:"acp://schema/#/$defs/SessionConfigValueId/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(vErrors === null){
+vErrors = [err9];
+}
+else {
+vErrors.push(err9);
+}
+errors++;
+}
+}
+}
+}
+else {
+const err10 = {instancePath,schemaPath:"#/anyOf/1/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err10];
+}
+else {
+vErrors.push(err10);
+}
+errors++;
+}
+}
+var _valid0 = _errs8 === errors;
+valid0 = valid0 || _valid0;
+}
+if(!valid0){
+const err11 = {instancePath,schemaPath:"#/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err11];
+}
+else {
+vErrors.push(err11);
+}
+errors++;
+validate36.errors = vErrors;
+return false;
+}
+else {
+errors = _errs1;
+if(vErrors !== null){
+if(_errs1){
+vErrors.length = _errs1;
+}
+else {
+vErrors = null;
+}
+}
+}
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing3;
+if((data.configId === undefined) && (missing3 = "configId")){
+validate36.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing3},message:"must have required property '"+missing3+"'"}];
+return false;
+}
+else {
+if(data.configId !== undefined){
+if(typeof data.configId !== "string"){
+validate36.errors = [{instancePath:instancePath+"/configId",schemaPath:"acp://schema/#/$defs/SessionConfigId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+else {
+validate36.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate36.errors = vErrors;
+return errors === 0;
+}
+
 
 function validate19(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -2120,6 +2349,86 @@ var valid0 = _errs18 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.configOptions !== undefined){
+let data6 = data.configOptions;
+const _errs23 = errors;
+const _errs24 = errors;
+let valid6 = false;
+const _errs25 = errors;
+if(data6 !== null){
+const err9 = {instancePath:instancePath+"/configOptions",schemaPath:"#/properties/configOptions/anyOf/0/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err9];
+}
+else {
+vErrors.push(err9);
+}
+errors++;
+}
+var _valid3 = _errs25 === errors;
+valid6 = valid6 || _valid3;
+if(!valid6){
+const _errs27 = errors;
+if(errors === _errs27){
+if(Array.isArray(data6)){
+var valid7 = true;
+const len2 = data6.length;
+for(let i2=0; i2<len2; i2++){
+const _errs29 = errors;
+if(!(validate36(data6[i2], {instancePath:instancePath+"/configOptions/" + i2,parentData:data6,parentDataProperty:i2,rootData}))){
+vErrors = vErrors === null ? validate36.errors : vErrors.concat(validate36.errors);
+errors = vErrors.length;
+}
+var valid7 = _errs29 === errors;
+if(!valid7){
+break;
+}
+}
+}
+else {
+const err10 = {instancePath:instancePath+"/configOptions",schemaPath:"#/properties/configOptions/anyOf/1/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(vErrors === null){
+vErrors = [err10];
+}
+else {
+vErrors.push(err10);
+}
+errors++;
+}
+}
+var _valid3 = _errs27 === errors;
+valid6 = valid6 || _valid3;
+}
+if(!valid6){
+const err11 = {instancePath:instancePath+"/configOptions",schemaPath:"#/properties/configOptions/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err11];
+}
+else {
+vErrors.push(err11);
+}
+errors++;
+validate19.errors = vErrors;
+return false;
+}
+else {
+errors = _errs24;
+if(vErrors !== null){
+if(_errs24){
+vErrors.length = _errs24;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs23 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -2147,19 +2456,19 @@ validate18.errors = vErrors;
 return errors === 0;
 }
 
-export const LoadSessionRequest = validate37;
-const schema40 = {"$id":"acp://export/LoadSessionRequest","$ref":"acp://schema/#/$defs/LoadSessionRequest"};
-const schema41 = {"description":"Request parameters for loading an existing session.\n\nOnly available if the Agent supports the `loadSession` capability.\n\nSee protocol docs: [Loading Sessions](https://agentclientprotocol.com/protocol/v1/session-setup#loading-sessions)","type":"object","properties":{"mcpServers":{"anyOf":[{"type":"null"},{"description":"List of MCP servers to connect to for this session.","type":"array","items":{"$ref":"acp://schema/#/$defs/McpServer"},"x-deserialize-default-on-null":true}]},"cwd":{"description":"The working directory for this session. Must be an absolute path.","type":"string"},"additionalDirectories":{"anyOf":[{"type":"null"},{"description":"Additional workspace roots to activate for this session. Each path MUST be absolute.\n\nWhen omitted or empty, no additional roots are activated. When non-empty,\nthis is the complete resulting additional-root list for the loaded\nsession. It MAY differ from any previously used or reported list as long as\nthe request `cwd` matches the session's `cwd`.","type":"array","items":{"type":"string"},"x-deserialize-default-on-null":true}]},"sessionId":{"description":"The ID of the session to load.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"systemPrompt":{"description":"System-level instructions for the loaded session.\n\nOptional. Omitted and `null` are equivalent. The Agent MAY then keep a\nsystem prompt it stored with the session or use its default instructions.\nClients MUST only send this when the Agent advertises\n`sessionCapabilities.systemPrompt`, and SHOULD send the same value they used\nwhen the session was created.","anyOf":[{"$ref":"acp://schema/#/$defs/SystemPrompt"},{"type":"null"}]},"_meta":{}},"required":["mcpServers","cwd","sessionId"],"x-side":"agent","x-method":"session/load"};
-const schema42 = {"description":"A unique identifier for a conversation session between a client and agent.\n\nEach session has its own context, conversation history, and state, so one\nagent can run several independent sessions.\n\nSee protocol docs: [Session ID](https://agentclientprotocol.com/protocol/v1/session-setup#session-id)","type":"string"};
+export const LoadSessionRequest = validate39;
+const schema43 = {"$id":"acp://export/LoadSessionRequest","$ref":"acp://schema/#/$defs/LoadSessionRequest"};
+const schema44 = {"description":"Request parameters for loading an existing session.\n\nOnly available if the Agent supports the `loadSession` capability.\n\nSee protocol docs: [Loading Sessions](https://agentclientprotocol.com/protocol/v1/session-setup#loading-sessions)","type":"object","properties":{"mcpServers":{"anyOf":[{"type":"null"},{"description":"List of MCP servers to connect to for this session.","type":"array","items":{"$ref":"acp://schema/#/$defs/McpServer"},"x-deserialize-default-on-null":true}]},"cwd":{"description":"The working directory for this session. Must be an absolute path.","type":"string"},"additionalDirectories":{"anyOf":[{"type":"null"},{"description":"Additional workspace roots to activate for this session. Each path MUST be absolute.\n\nWhen omitted or empty, no additional roots are activated. When non-empty,\nthis is the complete resulting additional-root list for the loaded\nsession. It MAY differ from any previously used or reported list as long as\nthe request `cwd` matches the session's `cwd`.","type":"array","items":{"type":"string"},"x-deserialize-default-on-null":true}]},"sessionId":{"description":"The ID of the session to load.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"systemPrompt":{"description":"System-level instructions for the loaded session.\n\nOptional. Omitted and `null` are equivalent. The Agent MAY then keep a\nsystem prompt it stored with the session or use its default instructions.\nClients MUST only send this when the Agent advertises\n`sessionCapabilities.systemPrompt`, and SHOULD send the same value they used\nwhen the session was created.","anyOf":[{"$ref":"acp://schema/#/$defs/SystemPrompt"},{"type":"null"}]},"configOptions":{"anyOf":[{"type":"null"},{"description":"Initial values for the loaded session's configuration options.\n\nClients MUST NOT send `configOptions` unless the Agent advertises\n`sessionCapabilities.options`. When they include the field, they MUST send an\narray. Omit it or send `[]` to use the session's restored values.\n\nThe Agent applies the entries in order, as if the Client had called\n`session/set_config_option` once per entry after setup.\n\nThe Agent MUST reject the request with `-32602` (Invalid params) if an entry does not\nmatch the schema or two entries have the same `configId`. It MUST ignore an entry if\nthe `configId` is unknown, the `type` does not match the option, or the option does\nnot accept the value at that point.\n\nThe Agent MUST return the values the session actually has in `configOptions` in the\nresponse. It SHOULD NOT send `config_option_update` notifications for these entries.","type":"array","items":{"$ref":"acp://schema/#/$defs/InitialSessionConfigOption"},"x-deserialize-default-on-null":true}]},"_meta":{}},"required":["mcpServers","cwd","sessionId"],"x-side":"agent","x-method":"session/load"};
+const schema45 = {"description":"A unique identifier for a conversation session between a client and agent.\n\nEach session has its own context, conversation history, and state, so one\nagent can run several independent sessions.\n\nSee protocol docs: [Session ID](https://agentclientprotocol.com/protocol/v1/session-setup#session-id)","type":"string"};
 
-function validate38(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate40(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((((data.mcpServers === undefined) && (missing0 = "mcpServers")) || ((data.cwd === undefined) && (missing0 = "cwd"))) || ((data.sessionId === undefined) && (missing0 = "sessionId"))){
-validate38.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate40.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
@@ -2222,7 +2531,7 @@ else {
 vErrors.push(err2);
 }
 errors++;
-validate38.errors = vErrors;
+validate40.errors = vErrors;
 return false;
 }
 else {
@@ -2245,7 +2554,7 @@ if(valid0){
 if(data.cwd !== undefined){
 const _errs8 = errors;
 if(typeof data.cwd !== "string"){
-validate38.errors = [{instancePath:instancePath+"/cwd",schemaPath:"#/properties/cwd/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/cwd",schemaPath:"#/properties/cwd/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid0 = _errs8 === errors;
@@ -2319,7 +2628,7 @@ else {
 vErrors.push(err6);
 }
 errors++;
-validate38.errors = vErrors;
+validate40.errors = vErrors;
 return false;
 }
 else {
@@ -2342,7 +2651,7 @@ if(valid0){
 if(data.sessionId !== undefined){
 const _errs18 = errors;
 if(typeof data.sessionId !== "string"){
-validate38.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate40.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid0 = _errs18 === errors;
@@ -2387,7 +2696,7 @@ else {
 vErrors.push(err8);
 }
 errors++;
-validate38.errors = vErrors;
+validate40.errors = vErrors;
 return false;
 }
 else {
@@ -2406,6 +2715,86 @@ var valid0 = _errs22 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.configOptions !== undefined){
+let data7 = data.configOptions;
+const _errs27 = errors;
+const _errs28 = errors;
+let valid8 = false;
+const _errs29 = errors;
+if(data7 !== null){
+const err9 = {instancePath:instancePath+"/configOptions",schemaPath:"#/properties/configOptions/anyOf/0/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err9];
+}
+else {
+vErrors.push(err9);
+}
+errors++;
+}
+var _valid3 = _errs29 === errors;
+valid8 = valid8 || _valid3;
+if(!valid8){
+const _errs31 = errors;
+if(errors === _errs31){
+if(Array.isArray(data7)){
+var valid9 = true;
+const len2 = data7.length;
+for(let i2=0; i2<len2; i2++){
+const _errs33 = errors;
+if(!(validate36(data7[i2], {instancePath:instancePath+"/configOptions/" + i2,parentData:data7,parentDataProperty:i2,rootData}))){
+vErrors = vErrors === null ? validate36.errors : vErrors.concat(validate36.errors);
+errors = vErrors.length;
+}
+var valid9 = _errs33 === errors;
+if(!valid9){
+break;
+}
+}
+}
+else {
+const err10 = {instancePath:instancePath+"/configOptions",schemaPath:"#/properties/configOptions/anyOf/1/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(vErrors === null){
+vErrors = [err10];
+}
+else {
+vErrors.push(err10);
+}
+errors++;
+}
+}
+var _valid3 = _errs31 === errors;
+valid8 = valid8 || _valid3;
+}
+if(!valid8){
+const err11 = {instancePath:instancePath+"/configOptions",schemaPath:"#/properties/configOptions/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err11];
+}
+else {
+vErrors.push(err11);
+}
+errors++;
+validate40.errors = vErrors;
+return false;
+}
+else {
+errors = _errs28;
+if(vErrors !== null){
+if(_errs28){
+vErrors.length = _errs28;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs27 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -2413,32 +2802,32 @@ var valid0 = true;
 }
 }
 else {
-validate38.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate40.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate38.errors = vErrors;
+validate40.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate37(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate39(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/LoadSessionRequest" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate38(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate38.errors : vErrors.concat(validate38.errors);
+if(!(validate40(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate40.errors : vErrors.concat(validate40.errors);
 errors = vErrors.length;
 }
-validate37.errors = vErrors;
+validate39.errors = vErrors;
 return errors === 0;
 }
 
-export const ListSessionsRequest = validate42;
-const schema43 = {"$id":"acp://export/ListSessionsRequest","$ref":"acp://schema/#/$defs/ListSessionsRequest"};
-const schema44 = {"description":"Request parameters for listing existing sessions.\n\nOnly available if the Agent supports the `sessionCapabilities.list` capability.","type":"object","properties":{"cwd":{"description":"Filter sessions by working directory. Must be an absolute path.","type":["string","null"]},"cursor":{"description":"Opaque cursor token from a previous response's nextCursor field for cursor-based pagination","type":["string","null"]},"_meta":{}},"x-side":"agent","x-method":"session/list"};
+export const ListSessionsRequest = validate45;
+const schema46 = {"$id":"acp://export/ListSessionsRequest","$ref":"acp://schema/#/$defs/ListSessionsRequest"};
+const schema47 = {"description":"Request parameters for listing existing sessions.\n\nOnly available if the Agent supports the `sessionCapabilities.list` capability.","type":"object","properties":{"cwd":{"description":"Filter sessions by working directory. Must be an absolute path.","type":["string","null"]},"cursor":{"description":"Opaque cursor token from a previous response's nextCursor field for cursor-based pagination","type":["string","null"]},"_meta":{}},"x-side":"agent","x-method":"session/list"};
 
-function validate42(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate45(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/ListSessionsRequest" */;
 let vErrors = null;
 let errors = 0;
@@ -2449,7 +2838,7 @@ if(data.cwd !== undefined){
 let data0 = data.cwd;
 const _errs2 = errors;
 if((typeof data0 !== "string") && (data0 !== null)){
-validate42.errors = [{instancePath:instancePath+"/cwd",schemaPath:"acp://schema/#/$defs/ListSessionsRequest/properties/cwd/type",keyword:"type",params:{type: schema44.properties.cwd.type},message:"must be string,null"}];
+validate45.errors = [{instancePath:instancePath+"/cwd",schemaPath:"acp://schema/#/$defs/ListSessionsRequest/properties/cwd/type",keyword:"type",params:{type: schema47.properties.cwd.type},message:"must be string,null"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -2462,7 +2851,7 @@ if(data.cursor !== undefined){
 let data1 = data.cursor;
 const _errs4 = errors;
 if((typeof data1 !== "string") && (data1 !== null)){
-validate42.errors = [{instancePath:instancePath+"/cursor",schemaPath:"acp://schema/#/$defs/ListSessionsRequest/properties/cursor/type",keyword:"type",params:{type: schema44.properties.cursor.type},message:"must be string,null"}];
+validate45.errors = [{instancePath:instancePath+"/cursor",schemaPath:"acp://schema/#/$defs/ListSessionsRequest/properties/cursor/type",keyword:"type",params:{type: schema47.properties.cursor.type},message:"must be string,null"}];
 return false;
 }
 var valid1 = _errs4 === errors;
@@ -2473,62 +2862,17 @@ var valid1 = true;
 }
 }
 else {
-validate42.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ListSessionsRequest/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate45.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ListSessionsRequest/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate42.errors = vErrors;
+validate45.errors = vErrors;
 return errors === 0;
 }
 
-export const DeleteSessionRequest = validate43;
-const schema45 = {"$id":"acp://export/DeleteSessionRequest","$ref":"acp://schema/#/$defs/DeleteSessionRequest"};
-const schema46 = {"description":"Request parameters for deleting an existing session from `session/list`.\n\nOnly available if the Agent supports the `sessionCapabilities.delete` capability.","type":"object","properties":{"sessionId":{"description":"The ID of the session to delete.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"_meta":{}},"required":["sessionId"],"x-side":"agent","x-method":"session/delete"};
-
-function validate44(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.sessionId === undefined) && (missing0 = "sessionId")){
-validate44.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.sessionId !== undefined){
-if(typeof data.sessionId !== "string"){
-validate44.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-}
-}
-else {
-validate44.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate44.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate43(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="acp://export/DeleteSessionRequest" */;
-let vErrors = null;
-let errors = 0;
-if(!(validate44(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate44.errors : vErrors.concat(validate44.errors);
-errors = vErrors.length;
-}
-validate43.errors = vErrors;
-return errors === 0;
-}
-
-export const SetSessionTitleRequest = validate46;
-const schema48 = {"$id":"acp://export/SetSessionTitleRequest","$ref":"acp://schema/#/$defs/SetSessionTitleRequest"};
-const schema49 = {"description":"Request parameters for setting the title of a session.\n\nOnly available if the Agent supports the `sessionCapabilities.title` capability.\n\nThe session does not need to be active on the connection, so Clients can rename sessions\nthey found through `session/list`. A session that does not exist gets `-32002`.\n\nThe Agent responds once it has stored the title. After that, the Agent SHOULD NOT\nreplace the title with one it generates.\n\nSee protocol docs: [Setting a title](https://agentclientprotocol.com/protocol/v1/session-titles#setting-a-title)","type":"object","properties":{"sessionId":{"description":"The ID of the session to rename.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"title":{"description":"The new title for the session.\n\nRequired and non-null. The Agent MAY normalize the title before storing it, for\nexample by trimming whitespace or truncating it. A title the Agent doesn't accept,\nincluding one that is empty after normalization, gets `-32602`.","type":"string"},"_meta":{}},"required":["sessionId","title"],"x-side":"agent","x-method":"session/set_title"};
+export const DeleteSessionRequest = validate46;
+const schema48 = {"$id":"acp://export/DeleteSessionRequest","$ref":"acp://schema/#/$defs/DeleteSessionRequest"};
+const schema49 = {"description":"Request parameters for deleting an existing session from `session/list`.\n\nOnly available if the Agent supports the `sessionCapabilities.delete` capability.","type":"object","properties":{"sessionId":{"description":"The ID of the session to delete.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"_meta":{}},"required":["sessionId"],"x-side":"agent","x-method":"session/delete"};
 
 function validate47(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -2536,33 +2880,15 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.title === undefined) && (missing0 = "title"))){
+if((data.sessionId === undefined) && (missing0 = "sessionId")){
 validate47.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.sessionId !== undefined){
-const _errs1 = errors;
 if(typeof data.sessionId !== "string"){
 validate47.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
-}
-var valid0 = _errs1 === errors;
-}
-else {
-var valid0 = true;
-}
-if(valid0){
-if(data.title !== undefined){
-const _errs5 = errors;
-if(typeof data.title !== "string"){
-validate47.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-var valid0 = _errs5 === errors;
-}
-else {
-var valid0 = true;
 }
 }
 }
@@ -2578,7 +2904,7 @@ return errors === 0;
 
 
 function validate46(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="acp://export/SetSessionTitleRequest" */;
+/*# sourceURL="acp://export/DeleteSessionRequest" */;
 let vErrors = null;
 let errors = 0;
 if(!(validate47(data, {instancePath,parentData,parentDataProperty,rootData}))){
@@ -2589,9 +2915,9 @@ validate46.errors = vErrors;
 return errors === 0;
 }
 
-export const ResumeSessionRequest = validate49;
-const schema51 = {"$id":"acp://export/ResumeSessionRequest","$ref":"acp://schema/#/$defs/ResumeSessionRequest"};
-const schema52 = {"description":"Request parameters for resuming an existing session.\n\nResumes an existing session without returning previous messages (unlike `session/load`).\nThis is useful for agents that can resume sessions but don't implement full session loading.\n\nOnly available if the Agent supports the `sessionCapabilities.resume` capability.","type":"object","properties":{"sessionId":{"description":"The ID of the session to resume.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"cwd":{"description":"The working directory for this session. Must be an absolute path.","type":"string"},"additionalDirectories":{"anyOf":[{"type":"null"},{"description":"Additional workspace roots to activate for this session. Each path MUST be absolute.\n\nWhen omitted or empty, no additional roots are activated. When non-empty,\nthis is the complete resulting additional-root list for the resumed\nsession. It MAY differ from any previously used or reported list as long as\nthe request `cwd` matches the session's `cwd`.","type":"array","items":{"type":"string"},"x-deserialize-default-on-null":true}]},"mcpServers":{"anyOf":[{"type":"null"},{"description":"List of MCP servers to connect to for this session.","type":"array","items":{"$ref":"acp://schema/#/$defs/McpServer"},"x-deserialize-default-on-null":true}]},"systemPrompt":{"description":"System-level instructions for the resumed session.\n\nOptional. Omitted and `null` are equivalent. The Agent MAY then keep a\nsystem prompt it stored with the session or use its default instructions.\nClients MUST only send this when the Agent advertises\n`sessionCapabilities.systemPrompt`, and SHOULD send the same value they used\nwhen the session was created.","anyOf":[{"$ref":"acp://schema/#/$defs/SystemPrompt"},{"type":"null"}]},"_meta":{}},"required":["sessionId","cwd"],"x-side":"agent","x-method":"session/resume"};
+export const SetSessionTitleRequest = validate49;
+const schema51 = {"$id":"acp://export/SetSessionTitleRequest","$ref":"acp://schema/#/$defs/SetSessionTitleRequest"};
+const schema52 = {"description":"Request parameters for setting the title of a session.\n\nOnly available if the Agent supports the `sessionCapabilities.title` capability.\n\nThe Agent doesn't require the session to be active on this connection.\nIf the session does not exist, the\n[recommended response](https://agentclientprotocol.com/protocol/v1/error#unknown-sessions)\nis `-32002` (Resource not found) with `data.sessionId` set to `params.sessionId`.\n\nThe Agent returns success only after storing the title. It SHOULD NOT\nreplace the stored title with one it generates.\n\nSee protocol docs: [Setting a title](https://agentclientprotocol.com/protocol/v1/session-titles#setting-a-title)","type":"object","properties":{"sessionId":{"description":"The ID of the session to rename.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"title":{"description":"The new title for the session.\n\nRequired and non-null. The Agent MAY normalize the title before storing it, for\nexample by trimming whitespace or truncating it. A title the Agent doesn't accept,\nincluding one that is empty after normalization, gets `-32602`.","type":"string"},"_meta":{}},"required":["sessionId","title"],"x-side":"agent","x-method":"session/set_title"};
 
 function validate50(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
@@ -2599,7 +2925,7 @@ let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
-if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.cwd === undefined) && (missing0 = "cwd"))){
+if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.title === undefined) && (missing0 = "title"))){
 validate50.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
@@ -2616,10 +2942,73 @@ else {
 var valid0 = true;
 }
 if(valid0){
+if(data.title !== undefined){
+const _errs5 = errors;
+if(typeof data.title !== "string"){
+validate50.errors = [{instancePath:instancePath+"/title",schemaPath:"#/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs5 === errors;
+}
+else {
+var valid0 = true;
+}
+}
+}
+}
+else {
+validate50.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate50.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate49(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="acp://export/SetSessionTitleRequest" */;
+let vErrors = null;
+let errors = 0;
+if(!(validate50(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate50.errors : vErrors.concat(validate50.errors);
+errors = vErrors.length;
+}
+validate49.errors = vErrors;
+return errors === 0;
+}
+
+export const ResumeSessionRequest = validate52;
+const schema54 = {"$id":"acp://export/ResumeSessionRequest","$ref":"acp://schema/#/$defs/ResumeSessionRequest"};
+const schema55 = {"description":"Request parameters for resuming an existing session.\n\nResumes an existing session without returning previous messages (unlike `session/load`).\nThis is useful for agents that can resume sessions but don't implement full session loading.\n\nOnly available if the Agent supports the `sessionCapabilities.resume` capability.","type":"object","properties":{"sessionId":{"description":"The ID of the session to resume.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"cwd":{"description":"The working directory for this session. Must be an absolute path.","type":"string"},"additionalDirectories":{"anyOf":[{"type":"null"},{"description":"Additional workspace roots to activate for this session. Each path MUST be absolute.\n\nWhen omitted or empty, no additional roots are activated. When non-empty,\nthis is the complete resulting additional-root list for the resumed\nsession. It MAY differ from any previously used or reported list as long as\nthe request `cwd` matches the session's `cwd`.","type":"array","items":{"type":"string"},"x-deserialize-default-on-null":true}]},"mcpServers":{"anyOf":[{"type":"null"},{"description":"List of MCP servers to connect to for this session.","type":"array","items":{"$ref":"acp://schema/#/$defs/McpServer"},"x-deserialize-default-on-null":true}]},"systemPrompt":{"description":"System-level instructions for the resumed session.\n\nOptional. Omitted and `null` are equivalent. The Agent MAY then keep a\nsystem prompt it stored with the session or use its default instructions.\nClients MUST only send this when the Agent advertises\n`sessionCapabilities.systemPrompt`, and SHOULD send the same value they used\nwhen the session was created.","anyOf":[{"$ref":"acp://schema/#/$defs/SystemPrompt"},{"type":"null"}]},"configOptions":{"anyOf":[{"type":"null"},{"description":"Initial values for the resumed session's configuration options.\n\nClients MUST NOT send `configOptions` unless the Agent advertises\n`sessionCapabilities.options`. When they include the field, they MUST send an\narray. Omit it or send `[]` to use the session's restored values.\n\nThe Agent applies the entries in order, as if the Client had called\n`session/set_config_option` once per entry after setup.\n\nThe Agent MUST reject the request with `-32602` (Invalid params) if an entry does not\nmatch the schema or two entries have the same `configId`. It MUST ignore an entry if\nthe `configId` is unknown, the `type` does not match the option, or the option does\nnot accept the value at that point.\n\nThe Agent MUST return the values the session actually has in `configOptions` in the\nresponse. It SHOULD NOT send `config_option_update` notifications for these entries.","type":"array","items":{"$ref":"acp://schema/#/$defs/InitialSessionConfigOption"},"x-deserialize-default-on-null":true}]},"_meta":{}},"required":["sessionId","cwd"],"x-side":"agent","x-method":"session/resume"};
+
+function validate53(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.cwd === undefined) && (missing0 = "cwd"))){
+validate53.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.sessionId !== undefined){
+const _errs1 = errors;
+if(typeof data.sessionId !== "string"){
+validate53.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+var valid0 = _errs1 === errors;
+}
+else {
+var valid0 = true;
+}
+if(valid0){
 if(data.cwd !== undefined){
 const _errs5 = errors;
 if(typeof data.cwd !== "string"){
-validate50.errors = [{instancePath:instancePath+"/cwd",schemaPath:"#/properties/cwd/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate53.errors = [{instancePath:instancePath+"/cwd",schemaPath:"#/properties/cwd/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid0 = _errs5 === errors;
@@ -2693,7 +3082,7 @@ else {
 vErrors.push(err3);
 }
 errors++;
-validate50.errors = vErrors;
+validate53.errors = vErrors;
 return false;
 }
 else {
@@ -2772,7 +3161,7 @@ else {
 vErrors.push(err6);
 }
 errors++;
-validate50.errors = vErrors;
+validate53.errors = vErrors;
 return false;
 }
 else {
@@ -2828,7 +3217,7 @@ else {
 vErrors.push(err8);
 }
 errors++;
-validate50.errors = vErrors;
+validate53.errors = vErrors;
 return false;
 }
 else {
@@ -2847,6 +3236,86 @@ var valid0 = _errs22 === errors;
 else {
 var valid0 = true;
 }
+if(valid0){
+if(data.configOptions !== undefined){
+let data7 = data.configOptions;
+const _errs27 = errors;
+const _errs28 = errors;
+let valid8 = false;
+const _errs29 = errors;
+if(data7 !== null){
+const err9 = {instancePath:instancePath+"/configOptions",schemaPath:"#/properties/configOptions/anyOf/0/type",keyword:"type",params:{type: "null"},message:"must be null"};
+if(vErrors === null){
+vErrors = [err9];
+}
+else {
+vErrors.push(err9);
+}
+errors++;
+}
+var _valid3 = _errs29 === errors;
+valid8 = valid8 || _valid3;
+if(!valid8){
+const _errs31 = errors;
+if(errors === _errs31){
+if(Array.isArray(data7)){
+var valid9 = true;
+const len2 = data7.length;
+for(let i2=0; i2<len2; i2++){
+const _errs33 = errors;
+if(!(validate36(data7[i2], {instancePath:instancePath+"/configOptions/" + i2,parentData:data7,parentDataProperty:i2,rootData}))){
+vErrors = vErrors === null ? validate36.errors : vErrors.concat(validate36.errors);
+errors = vErrors.length;
+}
+var valid9 = _errs33 === errors;
+if(!valid9){
+break;
+}
+}
+}
+else {
+const err10 = {instancePath:instancePath+"/configOptions",schemaPath:"#/properties/configOptions/anyOf/1/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(vErrors === null){
+vErrors = [err10];
+}
+else {
+vErrors.push(err10);
+}
+errors++;
+}
+}
+var _valid3 = _errs31 === errors;
+valid8 = valid8 || _valid3;
+}
+if(!valid8){
+const err11 = {instancePath:instancePath+"/configOptions",schemaPath:"#/properties/configOptions/anyOf",keyword:"anyOf",params:{},message:"must match a schema in anyOf"};
+if(vErrors === null){
+vErrors = [err11];
+}
+else {
+vErrors.push(err11);
+}
+errors++;
+validate53.errors = vErrors;
+return false;
+}
+else {
+errors = _errs28;
+if(vErrors !== null){
+if(_errs28){
+vErrors.length = _errs28;
+}
+else {
+vErrors = null;
+}
+}
+}
+var valid0 = _errs27 === errors;
+}
+else {
+var valid0 = true;
+}
+}
 }
 }
 }
@@ -2854,92 +3323,92 @@ var valid0 = true;
 }
 }
 else {
-validate50.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate53.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate50.errors = vErrors;
+validate53.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate49(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate52(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/ResumeSessionRequest" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate50(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate50.errors : vErrors.concat(validate50.errors);
+if(!(validate53(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate53.errors : vErrors.concat(validate53.errors);
 errors = vErrors.length;
 }
-validate49.errors = vErrors;
+validate52.errors = vErrors;
 return errors === 0;
 }
 
-export const CloseSessionRequest = validate54;
-const schema54 = {"$id":"acp://export/CloseSessionRequest","$ref":"acp://schema/#/$defs/CloseSessionRequest"};
-const schema55 = {"description":"Request parameters for closing an active session.\n\nIf supported, the agent **must** cancel any ongoing work related to the session\n(treat it as if `session/cancel` was called) and then free up any resources\nassociated with the session.\n\nOnly available if the Agent supports the `sessionCapabilities.close` capability.","type":"object","properties":{"sessionId":{"description":"The ID of the session to close.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"_meta":{}},"required":["sessionId"],"x-side":"agent","x-method":"session/close"};
+export const CloseSessionRequest = validate58;
+const schema57 = {"$id":"acp://export/CloseSessionRequest","$ref":"acp://schema/#/$defs/CloseSessionRequest"};
+const schema58 = {"description":"Request parameters for closing an active session.\n\nIf supported, the agent **must** cancel any ongoing work related to the session\n(treat it as if `session/cancel` was called) and then free up any resources\nassociated with the session.\n\nOnly available if the Agent supports the `sessionCapabilities.close` capability.","type":"object","properties":{"sessionId":{"description":"The ID of the session to close.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"_meta":{}},"required":["sessionId"],"x-side":"agent","x-method":"session/close"};
 
-function validate55(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate59(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.sessionId === undefined) && (missing0 = "sessionId")){
-validate55.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate59.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.sessionId !== undefined){
 if(typeof data.sessionId !== "string"){
-validate55.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate59.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 }
 }
 else {
-validate55.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate59.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate55.errors = vErrors;
+validate59.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate54(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate58(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/CloseSessionRequest" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate55(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate55.errors : vErrors.concat(validate55.errors);
+if(!(validate59(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate59.errors : vErrors.concat(validate59.errors);
 errors = vErrors.length;
 }
-validate54.errors = vErrors;
+validate58.errors = vErrors;
 return errors === 0;
 }
 
-export const SetSessionModeRequest = validate57;
-const schema57 = {"$id":"acp://export/SetSessionModeRequest","$ref":"acp://schema/#/$defs/SetSessionModeRequest"};
-const schema58 = {"description":"Request parameters for setting a session mode.","type":"object","properties":{"sessionId":{"description":"The ID of the session to set the mode for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"modeId":{"description":"The ID of the mode to set.","allOf":[{"$ref":"acp://schema/#/$defs/SessionModeId"}]},"_meta":{}},"required":["sessionId","modeId"],"x-side":"agent","x-method":"session/set_mode"};
-const schema60 = {"description":"Unique identifier for a Session Mode.","type":"string"};
+export const SetSessionModeRequest = validate61;
+const schema60 = {"$id":"acp://export/SetSessionModeRequest","$ref":"acp://schema/#/$defs/SetSessionModeRequest"};
+const schema61 = {"description":"Request parameters for setting a session mode.","type":"object","properties":{"sessionId":{"description":"The ID of the session to set the mode for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"modeId":{"description":"The ID of the mode to set.","allOf":[{"$ref":"acp://schema/#/$defs/SessionModeId"}]},"_meta":{}},"required":["sessionId","modeId"],"x-side":"agent","x-method":"session/set_mode"};
+const schema63 = {"description":"Unique identifier for a Session Mode.","type":"string"};
 
-function validate58(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate62(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.modeId === undefined) && (missing0 = "modeId"))){
-validate58.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate62.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.sessionId !== undefined){
 const _errs1 = errors;
 if(typeof data.sessionId !== "string"){
-validate58.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate62.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -2951,7 +3420,7 @@ if(valid0){
 if(data.modeId !== undefined){
 const _errs5 = errors;
 if(typeof data.modeId !== "string"){
-validate58.errors = [{instancePath:instancePath+"/modeId",schemaPath:"acp://schema/#/$defs/SessionModeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate62.errors = [{instancePath:instancePath+"/modeId",schemaPath:"acp://schema/#/$defs/SessionModeId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid0 = _errs5 === errors;
@@ -2963,34 +3432,32 @@ var valid0 = true;
 }
 }
 else {
-validate58.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate62.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate58.errors = vErrors;
+validate62.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate57(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate61(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/SetSessionModeRequest" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate58(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate58.errors : vErrors.concat(validate58.errors);
+if(!(validate62(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate62.errors : vErrors.concat(validate62.errors);
 errors = vErrors.length;
 }
-validate57.errors = vErrors;
+validate61.errors = vErrors;
 return errors === 0;
 }
 
-export const SetSessionConfigOptionRequest = validate60;
-const schema61 = {"$id":"acp://export/SetSessionConfigOptionRequest","$ref":"acp://schema/#/$defs/SetSessionConfigOptionRequest"};
-const schema62 = {"description":"Request parameters for setting a session configuration option.","type":"object","properties":{"sessionId":{"description":"The ID of the session to set the configuration option for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"configId":{"description":"The ID of the configuration option to set.","allOf":[{"$ref":"acp://schema/#/$defs/SessionConfigId"}]},"_meta":{}},"required":["sessionId","configId"],"anyOf":[{"description":"A boolean value (`type: \"boolean\"`).","type":"object","properties":{"type":{"type":"string","const":"boolean"},"value":{"description":"The boolean value.","type":"boolean"}},"required":["type","value"]},{"title":"value_id","description":"A `SessionConfigValueId` string value.\n\nThis is the default when `type` is absent on the wire. Unknown `type`\nvalues with string payloads also gracefully deserialize into this\nvariant.","type":"object","properties":{"value":{"description":"The value ID.","allOf":[{"$ref":"acp://schema/#/$defs/SessionConfigValueId"}]}},"required":["value"],"not":{"properties":{"type":{"const":"boolean"}},"required":["type"]}}],"x-side":"agent","x-method":"session/set_config_option"};
-const schema63 = {"description":"Unique identifier for a session configuration option value.","type":"string"};
-const schema65 = {"description":"Unique identifier for a session configuration option.","type":"string"};
+export const SetSessionConfigOptionRequest = validate64;
+const schema64 = {"$id":"acp://export/SetSessionConfigOptionRequest","$ref":"acp://schema/#/$defs/SetSessionConfigOptionRequest"};
+const schema65 = {"description":"Request parameters for setting a session configuration option.","type":"object","properties":{"sessionId":{"description":"The ID of the session to set the configuration option for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"configId":{"description":"The ID of the configuration option to set.","allOf":[{"$ref":"acp://schema/#/$defs/SessionConfigId"}]},"_meta":{}},"required":["sessionId","configId"],"anyOf":[{"description":"A boolean value (`type: \"boolean\"`).","type":"object","properties":{"type":{"type":"string","const":"boolean"},"value":{"description":"The boolean value.","type":"boolean"}},"required":["type","value"]},{"title":"value_id","description":"A `SessionConfigValueId` string value.\n\nThis is the default when `type` is absent on the wire. Unknown `type`\nvalues with string payloads also gracefully deserialize into this\nvariant.","type":"object","properties":{"value":{"description":"The value ID.","allOf":[{"$ref":"acp://schema/#/$defs/SessionConfigValueId"}]}},"required":["value"],"not":{"properties":{"type":{"const":"boolean"}},"required":["type"]}}],"x-side":"agent","x-method":"session/set_config_option"};
 
-function validate61(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate65(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 const _errs1 = errors;
@@ -3176,7 +3643,7 @@ else {
 vErrors.push(err11);
 }
 errors++;
-validate61.errors = vErrors;
+validate65.errors = vErrors;
 return false;
 }
 else {
@@ -3194,14 +3661,14 @@ if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing3;
 if(((data.sessionId === undefined) && (missing3 = "sessionId")) || ((data.configId === undefined) && (missing3 = "configId"))){
-validate61.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing3},message:"must have required property '"+missing3+"'"}];
+validate65.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing3},message:"must have required property '"+missing3+"'"}];
 return false;
 }
 else {
 if(data.sessionId !== undefined){
 const _errs17 = errors;
 if(typeof data.sessionId !== "string"){
-validate61.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate65.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid7 = _errs17 === errors;
@@ -3213,7 +3680,7 @@ if(valid7){
 if(data.configId !== undefined){
 const _errs21 = errors;
 if(typeof data.configId !== "string"){
-validate61.errors = [{instancePath:instancePath+"/configId",schemaPath:"acp://schema/#/$defs/SessionConfigId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate65.errors = [{instancePath:instancePath+"/configId",schemaPath:"acp://schema/#/$defs/SessionConfigId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid7 = _errs21 === errors;
@@ -3225,46 +3692,46 @@ var valid7 = true;
 }
 }
 else {
-validate61.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate65.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate61.errors = vErrors;
+validate65.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate60(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate64(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/SetSessionConfigOptionRequest" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate61(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate61.errors : vErrors.concat(validate61.errors);
+if(!(validate65(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate65.errors : vErrors.concat(validate65.errors);
 errors = vErrors.length;
 }
-validate60.errors = vErrors;
+validate64.errors = vErrors;
 return errors === 0;
 }
 
-export const PromptRequest = validate63;
-const schema66 = {"$id":"acp://export/PromptRequest","$ref":"acp://schema/#/$defs/PromptRequest"};
-const schema67 = {"description":"Request parameters for sending a user prompt to the agent.\n\nContains the user's message and any additional context.\n\nSee protocol docs: [User Message](https://agentclientprotocol.com/protocol/v1/prompt-turn#1-user-message)","type":"object","properties":{"sessionId":{"description":"The ID of the session to send this user message to","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"prompt":{"description":"The blocks of content that compose the user's message.\n\nAs a baseline, the Agent MUST support `text` and `resource_link` content blocks,\nwhile other variants are optionally enabled via `PromptCapabilities`.\n\nThe Client MUST adapt its interface according to `PromptCapabilities`.\n\nThe client MAY include referenced pieces of context as either\n`resource` or `resource_link` content blocks.\n\nWhen available, `resource` is preferred\nas it avoids extra round-trips and allows the message to include\npieces of context from sources the agent may not have access to.","type":"array","items":{"$ref":"acp://schema/#/$defs/ContentBlock"}},"_meta":{}},"required":["sessionId","prompt"],"x-side":"agent","x-method":"session/prompt"};
+export const PromptRequest = validate67;
+const schema69 = {"$id":"acp://export/PromptRequest","$ref":"acp://schema/#/$defs/PromptRequest"};
+const schema70 = {"description":"Request parameters for sending a user prompt to the agent.\n\nContains the user's message and any additional context.\n\nSee protocol docs: [User Message](https://agentclientprotocol.com/protocol/v1/prompt-turn#1-user-message)","type":"object","properties":{"sessionId":{"description":"The ID of the session to send this user message to","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"prompt":{"description":"The blocks of content that compose the user's message.\n\nAs a baseline, the Agent MUST support `text` and `resource_link` content blocks,\nwhile other variants are optionally enabled via `PromptCapabilities`.\n\nThe Client MUST adapt its interface according to `PromptCapabilities`.\n\nThe client MAY include referenced pieces of context as either\n`resource` or `resource_link` content blocks.\n\nWhen available, `resource` is preferred\nas it avoids extra round-trips and allows the message to include\npieces of context from sources the agent may not have access to.","type":"array","items":{"$ref":"acp://schema/#/$defs/ContentBlock"}},"_meta":{}},"required":["sessionId","prompt"],"x-side":"agent","x-method":"session/prompt"};
 
-function validate64(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate68(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.sessionId === undefined) && (missing0 = "sessionId")) || ((data.prompt === undefined) && (missing0 = "prompt"))){
-validate64.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate68.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.sessionId !== undefined){
 const _errs1 = errors;
 if(typeof data.sessionId !== "string"){
-validate64.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate68.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid0 = _errs1 === errors;
@@ -3293,7 +3760,7 @@ break;
 }
 }
 else {
-validate64.errors = [{instancePath:instancePath+"/prompt",schemaPath:"#/properties/prompt/type",keyword:"type",params:{type: "array"},message:"must be array"}];
+validate68.errors = [{instancePath:instancePath+"/prompt",schemaPath:"#/properties/prompt/type",keyword:"type",params:{type: "array"},message:"must be array"}];
 return false;
 }
 }
@@ -3301,51 +3768,6 @@ var valid0 = _errs5 === errors;
 }
 else {
 var valid0 = true;
-}
-}
-}
-}
-else {
-validate64.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate64.errors = vErrors;
-return errors === 0;
-}
-
-
-function validate63(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="acp://export/PromptRequest" */;
-let vErrors = null;
-let errors = 0;
-if(!(validate64(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate64.errors : vErrors.concat(validate64.errors);
-errors = vErrors.length;
-}
-validate63.errors = vErrors;
-return errors === 0;
-}
-
-export const CancelNotification = validate67;
-const schema69 = {"$id":"acp://export/CancelNotification","$ref":"acp://schema/#/$defs/CancelNotification"};
-const schema70 = {"description":"Notification to cancel ongoing operations for a session.\n\nSee protocol docs: [Cancellation](https://agentclientprotocol.com/protocol/v1/prompt-turn#cancellation)","type":"object","properties":{"sessionId":{"description":"The ID of the session to cancel operations for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"_meta":{}},"required":["sessionId"],"x-side":"agent","x-method":"session/cancel"};
-
-function validate68(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.sessionId === undefined) && (missing0 = "sessionId")){
-validate68.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.sessionId !== undefined){
-if(typeof data.sessionId !== "string"){
-validate68.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
 }
 }
 }
@@ -3361,7 +3783,7 @@ return errors === 0;
 
 
 function validate67(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-/*# sourceURL="acp://export/CancelNotification" */;
+/*# sourceURL="acp://export/PromptRequest" */;
 let vErrors = null;
 let errors = 0;
 if(!(validate68(data, {instancePath,parentData,parentDataProperty,rootData}))){
@@ -3372,30 +3794,75 @@ validate67.errors = vErrors;
 return errors === 0;
 }
 
-export const WriteTextFileResponse = validate70;
-const schema72 = {"$id":"acp://export/WriteTextFileResponse","$ref":"acp://schema/#/$defs/WriteTextFileResponse"};
-const schema73 = {"description":"Response to `fs/write_text_file`","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"fs/write_text_file"};
+export const CancelNotification = validate71;
+const schema72 = {"$id":"acp://export/CancelNotification","$ref":"acp://schema/#/$defs/CancelNotification"};
+const schema73 = {"description":"Notification to cancel ongoing operations for a session.\n\nSee protocol docs: [Cancellation](https://agentclientprotocol.com/protocol/v1/prompt-turn#cancellation)","type":"object","properties":{"sessionId":{"description":"The ID of the session to cancel operations for.","allOf":[{"$ref":"acp://schema/#/$defs/SessionId"}]},"_meta":{}},"required":["sessionId"],"x-side":"agent","x-method":"session/cancel"};
 
-function validate70(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate72(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.sessionId === undefined) && (missing0 = "sessionId")){
+validate72.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.sessionId !== undefined){
+if(typeof data.sessionId !== "string"){
+validate72.errors = [{instancePath:instancePath+"/sessionId",schemaPath:"acp://schema/#/$defs/SessionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+else {
+validate72.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate72.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate71(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+/*# sourceURL="acp://export/CancelNotification" */;
+let vErrors = null;
+let errors = 0;
+if(!(validate72(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate72.errors : vErrors.concat(validate72.errors);
+errors = vErrors.length;
+}
+validate71.errors = vErrors;
+return errors === 0;
+}
+
+export const WriteTextFileResponse = validate74;
+const schema75 = {"$id":"acp://export/WriteTextFileResponse","$ref":"acp://schema/#/$defs/WriteTextFileResponse"};
+const schema76 = {"description":"Response to `fs/write_text_file`","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"fs/write_text_file"};
+
+function validate74(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/WriteTextFileResponse" */;
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
 if(errors === _errs0){
 if(!(data && typeof data == "object" && !Array.isArray(data))){
-validate70.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/WriteTextFileResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate74.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/WriteTextFileResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate70.errors = vErrors;
+validate74.errors = vErrors;
 return errors === 0;
 }
 
-export const ReadTextFileResponse = validate71;
-const schema74 = {"$id":"acp://export/ReadTextFileResponse","$ref":"acp://schema/#/$defs/ReadTextFileResponse"};
-const schema75 = {"description":"Response containing the contents of a text file.","type":"object","properties":{"content":{"description":"Content payload returned by this response.","type":"string"},"_meta":{}},"required":["content"],"x-side":"client","x-method":"fs/read_text_file"};
+export const ReadTextFileResponse = validate75;
+const schema77 = {"$id":"acp://export/ReadTextFileResponse","$ref":"acp://schema/#/$defs/ReadTextFileResponse"};
+const schema78 = {"description":"Response containing the contents of a text file.","type":"object","properties":{"content":{"description":"Content payload returned by this response.","type":"string"},"_meta":{}},"required":["content"],"x-side":"client","x-method":"fs/read_text_file"};
 
-function validate71(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate75(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/ReadTextFileResponse" */;
 let vErrors = null;
 let errors = 0;
@@ -3404,55 +3871,20 @@ if(errors === _errs0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.content === undefined) && (missing0 = "content")){
-validate71.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate75.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.content !== undefined){
 if(typeof data.content !== "string"){
-validate71.errors = [{instancePath:instancePath+"/content",schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/properties/content/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate75.errors = [{instancePath:instancePath+"/content",schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/properties/content/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 }
 }
 else {
-validate71.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
-return false;
-}
-}
-validate71.errors = vErrors;
-return errors === 0;
-}
-
-export const RequestPermissionResponse = validate72;
-const schema76 = {"$id":"acp://export/RequestPermissionResponse","$ref":"acp://schema/#/$defs/RequestPermissionResponse"};
-const schema77 = {"description":"Response to a permission request.","type":"object","properties":{"outcome":{"description":"The user's decision on the permission request.","allOf":[{"$ref":"acp://schema/#/$defs/RequestPermissionOutcome"}]},"_meta":{}},"required":["outcome"],"x-side":"client","x-method":"session/request_permission"};
-const schema78 = {"description":"The outcome of a permission request.","oneOf":[{"description":"The prompt turn was cancelled before the user responded.\n\nWhen a client sends a `session/cancel` notification to cancel an ongoing\nprompt turn, it MUST respond to all pending `session/request_permission`\nrequests with this `cancelled` outcome.\n\nSee protocol docs: [Cancellation](https://agentclientprotocol.com/protocol/v1/prompt-turn#cancellation)","type":"object","properties":{"outcome":{"type":"string","const":"cancelled"}},"required":["outcome"]},{"description":"The user selected one of the provided options.","type":"object","properties":{"outcome":{"type":"string","const":"selected"}},"required":["outcome"],"allOf":[{"$ref":"acp://schema/#/$defs/SelectedPermissionOutcome"}]}],"discriminator":{"propertyName":"outcome"}};
-const schema79 = {"description":"The user selected one of the provided options.","type":"object","properties":{"optionId":{"description":"The ID of the option the user selected.","allOf":[{"$ref":"acp://schema/#/$defs/PermissionOptionId"}]},"_meta":{}},"required":["optionId"]};
-const schema80 = {"description":"Unique identifier for a permission option.","type":"string"};
-
-function validate75(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
-let vErrors = null;
-let errors = 0;
-if(errors === 0){
-if(data && typeof data == "object" && !Array.isArray(data)){
-let missing0;
-if((data.optionId === undefined) && (missing0 = "optionId")){
-validate75.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
-return false;
-}
-else {
-if(data.optionId !== undefined){
-if(typeof data.optionId !== "string"){
-validate75.errors = [{instancePath:instancePath+"/optionId",schemaPath:"acp://schema/#/$defs/PermissionOptionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
-return false;
-}
-}
-}
-}
-else {
-validate75.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate75.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReadTextFileResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
@@ -3460,8 +3892,43 @@ validate75.errors = vErrors;
 return errors === 0;
 }
 
+export const RequestPermissionResponse = validate76;
+const schema79 = {"$id":"acp://export/RequestPermissionResponse","$ref":"acp://schema/#/$defs/RequestPermissionResponse"};
+const schema80 = {"description":"Response to a permission request.","type":"object","properties":{"outcome":{"description":"The user's decision on the permission request.","allOf":[{"$ref":"acp://schema/#/$defs/RequestPermissionOutcome"}]},"_meta":{}},"required":["outcome"],"x-side":"client","x-method":"session/request_permission"};
+const schema81 = {"description":"The outcome of a permission request.","oneOf":[{"description":"The prompt turn was cancelled before the user responded.\n\nWhen a client sends a `session/cancel` notification to cancel an ongoing\nprompt turn, it MUST respond to all pending `session/request_permission`\nrequests with this `cancelled` outcome.\n\nSee protocol docs: [Cancellation](https://agentclientprotocol.com/protocol/v1/prompt-turn#cancellation)","type":"object","properties":{"outcome":{"type":"string","const":"cancelled"}},"required":["outcome"]},{"description":"The user selected one of the provided options.","type":"object","properties":{"outcome":{"type":"string","const":"selected"}},"required":["outcome"],"allOf":[{"$ref":"acp://schema/#/$defs/SelectedPermissionOutcome"}]}],"discriminator":{"propertyName":"outcome"}};
+const schema82 = {"description":"The user selected one of the provided options.","type":"object","properties":{"optionId":{"description":"The ID of the option the user selected.","allOf":[{"$ref":"acp://schema/#/$defs/PermissionOptionId"}]},"_meta":{}},"required":["optionId"]};
+const schema83 = {"description":"Unique identifier for a permission option.","type":"string"};
 
-function validate74(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate79(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+let vErrors = null;
+let errors = 0;
+if(errors === 0){
+if(data && typeof data == "object" && !Array.isArray(data)){
+let missing0;
+if((data.optionId === undefined) && (missing0 = "optionId")){
+validate79.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+return false;
+}
+else {
+if(data.optionId !== undefined){
+if(typeof data.optionId !== "string"){
+validate79.errors = [{instancePath:instancePath+"/optionId",schemaPath:"acp://schema/#/$defs/PermissionOptionId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+return false;
+}
+}
+}
+}
+else {
+validate79.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+return false;
+}
+}
+validate79.errors = vErrors;
+return errors === 0;
+}
+
+
+function validate78(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
@@ -3524,8 +3991,8 @@ valid0 = true;
 passing0 = 0;
 }
 const _errs5 = errors;
-if(!(validate75(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate75.errors : vErrors.concat(validate75.errors);
+if(!(validate79(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate79.errors : vErrors.concat(validate79.errors);
 errors = vErrors.length;
 }
 if(errors === _errs5){
@@ -3598,7 +4065,7 @@ else {
 vErrors.push(err8);
 }
 errors++;
-validate74.errors = vErrors;
+validate78.errors = vErrors;
 return false;
 }
 else {
@@ -3612,103 +4079,103 @@ vErrors = null;
 }
 }
 }
-validate74.errors = vErrors;
+validate78.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate73(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate77(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.outcome === undefined) && (missing0 = "outcome")){
-validate73.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate77.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.outcome !== undefined){
-if(!(validate74(data.outcome, {instancePath:instancePath+"/outcome",parentData:data,parentDataProperty:"outcome",rootData}))){
-vErrors = vErrors === null ? validate74.errors : vErrors.concat(validate74.errors);
+if(!(validate78(data.outcome, {instancePath:instancePath+"/outcome",parentData:data,parentDataProperty:"outcome",rootData}))){
+vErrors = vErrors === null ? validate78.errors : vErrors.concat(validate78.errors);
 errors = vErrors.length;
 }
 }
 }
 }
 else {
-validate73.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate77.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate73.errors = vErrors;
+validate77.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate72(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate76(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/RequestPermissionResponse" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate73(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate73.errors : vErrors.concat(validate73.errors);
+if(!(validate77(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate77.errors : vErrors.concat(validate77.errors);
 errors = vErrors.length;
 }
-validate72.errors = vErrors;
+validate76.errors = vErrors;
 return errors === 0;
 }
 
-export const CreateTerminalResponse = validate79;
-const schema81 = {"$id":"acp://export/CreateTerminalResponse","$ref":"acp://schema/#/$defs/CreateTerminalResponse"};
-const schema82 = {"description":"Response containing the ID of the created terminal.","type":"object","properties":{"terminalId":{"description":"The unique identifier for the created terminal.","allOf":[{"$ref":"acp://schema/#/$defs/TerminalId"}]},"_meta":{}},"required":["terminalId"],"x-side":"client","x-method":"terminal/create"};
-const schema83 = {"description":"Typed identifier used for terminal values on the wire.","type":"string"};
+export const CreateTerminalResponse = validate83;
+const schema84 = {"$id":"acp://export/CreateTerminalResponse","$ref":"acp://schema/#/$defs/CreateTerminalResponse"};
+const schema85 = {"description":"Response containing the ID of the created terminal.","type":"object","properties":{"terminalId":{"description":"The unique identifier for the created terminal.","allOf":[{"$ref":"acp://schema/#/$defs/TerminalId"}]},"_meta":{}},"required":["terminalId"],"x-side":"client","x-method":"terminal/create"};
+const schema86 = {"description":"Typed identifier used for terminal values on the wire.","type":"string"};
 
-function validate80(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate84(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if((data.terminalId === undefined) && (missing0 = "terminalId")){
-validate80.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate84.errors = [{instancePath,schemaPath:"#/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.terminalId !== undefined){
 if(typeof data.terminalId !== "string"){
-validate80.errors = [{instancePath:instancePath+"/terminalId",schemaPath:"acp://schema/#/$defs/TerminalId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate84.errors = [{instancePath:instancePath+"/terminalId",schemaPath:"acp://schema/#/$defs/TerminalId/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 }
 }
 }
 else {
-validate80.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate84.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate80.errors = vErrors;
+validate84.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate79(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate83(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/CreateTerminalResponse" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate80(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate80.errors : vErrors.concat(validate80.errors);
+if(!(validate84(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate84.errors : vErrors.concat(validate84.errors);
 errors = vErrors.length;
 }
-validate79.errors = vErrors;
+validate83.errors = vErrors;
 return errors === 0;
 }
 
-export const TerminalOutputResponse = validate82;
-const schema84 = {"$id":"acp://export/TerminalOutputResponse","$ref":"acp://schema/#/$defs/TerminalOutputResponse"};
-const schema85 = {"description":"Response containing the terminal output and exit status.","type":"object","properties":{"output":{"description":"The terminal output captured so far.","type":"string"},"truncated":{"description":"Whether the output was truncated due to byte limits.","type":"boolean"},"exitStatus":{},"_meta":{}},"required":["output","truncated"],"x-side":"client","x-method":"terminal/output"};
+export const TerminalOutputResponse = validate86;
+const schema87 = {"$id":"acp://export/TerminalOutputResponse","$ref":"acp://schema/#/$defs/TerminalOutputResponse"};
+const schema88 = {"description":"Response containing the terminal output and exit status.","type":"object","properties":{"output":{"description":"The terminal output captured so far.","type":"string"},"truncated":{"description":"Whether the output was truncated due to byte limits.","type":"boolean"},"exitStatus":{},"_meta":{}},"required":["output","truncated"],"x-side":"client","x-method":"terminal/output"};
 
-function validate82(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate86(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/TerminalOutputResponse" */;
 let vErrors = null;
 let errors = 0;
@@ -3717,14 +4184,14 @@ if(errors === _errs0){
 if(data && typeof data == "object" && !Array.isArray(data)){
 let missing0;
 if(((data.output === undefined) && (missing0 = "output")) || ((data.truncated === undefined) && (missing0 = "truncated"))){
-validate82.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
+validate86.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/required",keyword:"required",params:{missingProperty: missing0},message:"must have required property '"+missing0+"'"}];
 return false;
 }
 else {
 if(data.output !== undefined){
 const _errs2 = errors;
 if(typeof data.output !== "string"){
-validate82.errors = [{instancePath:instancePath+"/output",schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/properties/output/type",keyword:"type",params:{type: "string"},message:"must be string"}];
+validate86.errors = [{instancePath:instancePath+"/output",schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/properties/output/type",keyword:"type",params:{type: "string"},message:"must be string"}];
 return false;
 }
 var valid1 = _errs2 === errors;
@@ -3736,7 +4203,7 @@ if(valid1){
 if(data.truncated !== undefined){
 const _errs4 = errors;
 if(typeof data.truncated !== "boolean"){
-validate82.errors = [{instancePath:instancePath+"/truncated",schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/properties/truncated/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
+validate86.errors = [{instancePath:instancePath+"/truncated",schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/properties/truncated/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"}];
 return false;
 }
 var valid1 = _errs4 === errors;
@@ -3748,78 +4215,78 @@ var valid1 = true;
 }
 }
 else {
-validate82.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate86.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/TerminalOutputResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate82.errors = vErrors;
+validate86.errors = vErrors;
 return errors === 0;
 }
 
-export const ReleaseTerminalResponse = validate83;
-const schema86 = {"$id":"acp://export/ReleaseTerminalResponse","$ref":"acp://schema/#/$defs/ReleaseTerminalResponse"};
-const schema87 = {"description":"Response to terminal/release method","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"terminal/release"};
+export const ReleaseTerminalResponse = validate87;
+const schema89 = {"$id":"acp://export/ReleaseTerminalResponse","$ref":"acp://schema/#/$defs/ReleaseTerminalResponse"};
+const schema90 = {"description":"Response to terminal/release method","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"terminal/release"};
 
-function validate83(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate87(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/ReleaseTerminalResponse" */;
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
 if(errors === _errs0){
 if(!(data && typeof data == "object" && !Array.isArray(data))){
-validate83.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReleaseTerminalResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate87.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/ReleaseTerminalResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate83.errors = vErrors;
+validate87.errors = vErrors;
 return errors === 0;
 }
 
-export const WaitForTerminalExitResponse = validate84;
-const schema88 = {"$id":"acp://export/WaitForTerminalExitResponse","$ref":"acp://schema/#/$defs/WaitForTerminalExitResponse"};
-const schema89 = {"description":"Response containing the exit status of a terminal command.","type":"object","properties":{"exitCode":{},"signal":{},"_meta":{}},"x-side":"client","x-method":"terminal/wait_for_exit"};
+export const WaitForTerminalExitResponse = validate88;
+const schema91 = {"$id":"acp://export/WaitForTerminalExitResponse","$ref":"acp://schema/#/$defs/WaitForTerminalExitResponse"};
+const schema92 = {"description":"Response containing the exit status of a terminal command.","type":"object","properties":{"exitCode":{},"signal":{},"_meta":{}},"x-side":"client","x-method":"terminal/wait_for_exit"};
 
-function validate84(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate88(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/WaitForTerminalExitResponse" */;
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
 if(errors === _errs0){
 if(!(data && typeof data == "object" && !Array.isArray(data))){
-validate84.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/WaitForTerminalExitResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate88.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/WaitForTerminalExitResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate84.errors = vErrors;
+validate88.errors = vErrors;
 return errors === 0;
 }
 
-export const KillTerminalResponse = validate85;
-const schema90 = {"$id":"acp://export/KillTerminalResponse","$ref":"acp://schema/#/$defs/KillTerminalResponse"};
-const schema91 = {"description":"Response to `terminal/kill` method","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"terminal/kill"};
+export const KillTerminalResponse = validate89;
+const schema93 = {"$id":"acp://export/KillTerminalResponse","$ref":"acp://schema/#/$defs/KillTerminalResponse"};
+const schema94 = {"description":"Response to `terminal/kill` method","type":"object","properties":{"_meta":{}},"x-side":"client","x-method":"terminal/kill"};
 
-function validate85(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate89(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/KillTerminalResponse" */;
 let vErrors = null;
 let errors = 0;
 const _errs0 = errors;
 if(errors === _errs0){
 if(!(data && typeof data == "object" && !Array.isArray(data))){
-validate85.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/KillTerminalResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate89.errors = [{instancePath,schemaPath:"acp://schema/#/$defs/KillTerminalResponse/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate85.errors = vErrors;
+validate89.errors = vErrors;
 return errors === 0;
 }
 
-export const CreateElicitationResponse = validate86;
-const schema92 = {"$id":"acp://export/CreateElicitationResponse","$ref":"acp://schema/#/$defs/CreateElicitationResponse"};
-const schema93 = {"description":"Response from the client to an elicitation request.","type":"object","properties":{"_meta":{}},"anyOf":[{"description":"The user accepted and provided content.","type":"object","properties":{"action":{"type":"string","const":"accept"}},"required":["action"],"allOf":[{"$ref":"acp://schema/#/$defs/ElicitationAcceptAction"}]},{"description":"The user declined the elicitation.","type":"object","properties":{"action":{"type":"string","const":"decline"}},"required":["action"]},{"description":"The elicitation was cancelled.","type":"object","properties":{"action":{"type":"string","const":"cancel"}},"required":["action"]},{"title":"other","description":"Custom or future elicitation action.\n\nValues beginning with `_` are reserved for implementation-specific\nextensions. Unknown values that do not begin with `_` are reserved for\nfuture ACP variants.\n\nAgents that do not understand this action SHOULD preserve the raw\npayload when storing, replaying, proxying, or forwarding elicitation\nresponses. They MUST NOT treat it as a known elicitation action.","type":"object","properties":{"action":{"description":"Custom or future elicitation action.\n\nValues beginning with `_` are reserved for implementation-specific\nextensions. Unknown values that do not begin with `_` are reserved for\nfuture ACP variants.","type":"string"}},"required":["action"],"not":{"anyOf":[{"type":"object","properties":{"action":{"type":"string","const":"accept"}},"required":["action"]},{"type":"object","properties":{"action":{"type":"string","const":"decline"}},"required":["action"]},{"type":"object","properties":{"action":{"type":"string","const":"cancel"}},"required":["action"]}]},"additionalProperties":true}],"x-side":"client","x-method":"elicitation/create"};
-const schema94 = {"description":"The user accepted the elicitation and provided content.","type":"object","properties":{"content":{"description":"The user-provided content, if any, as an object matching the requested schema.","type":["object","null"],"additionalProperties":{"$ref":"acp://schema/#/$defs/ElicitationContentValue"}}}};
-const schema95 = {"description":"Allowed wire representations for `ElicitationContentValue`.","anyOf":[{"title":"String","description":"String value accepted in elicitation response content.","type":"string"},{"title":"Integer","description":"Integer value accepted in elicitation response content.","type":"integer","format":"int64"},{"title":"Number","description":"Number value accepted in elicitation response content.","type":"number","format":"double"},{"title":"Boolean","description":"Boolean value accepted in elicitation response content.","type":"boolean"},{"title":"StringArray","description":"String array value accepted in elicitation response content.","type":"array","items":{"type":"string"}}]};
+export const CreateElicitationResponse = validate90;
+const schema95 = {"$id":"acp://export/CreateElicitationResponse","$ref":"acp://schema/#/$defs/CreateElicitationResponse"};
+const schema96 = {"description":"Response from the client to an elicitation request.","type":"object","properties":{"_meta":{}},"anyOf":[{"description":"The user accepted and provided content.","type":"object","properties":{"action":{"type":"string","const":"accept"}},"required":["action"],"allOf":[{"$ref":"acp://schema/#/$defs/ElicitationAcceptAction"}]},{"description":"The user declined the elicitation.","type":"object","properties":{"action":{"type":"string","const":"decline"}},"required":["action"]},{"description":"The elicitation was cancelled.","type":"object","properties":{"action":{"type":"string","const":"cancel"}},"required":["action"]},{"title":"other","description":"Custom or future elicitation action.\n\nValues beginning with `_` are reserved for implementation-specific\nextensions. Unknown values that do not begin with `_` are reserved for\nfuture ACP variants.\n\nAgents that do not understand this action SHOULD preserve the raw\npayload when storing, replaying, proxying, or forwarding elicitation\nresponses. They MUST NOT treat it as a known elicitation action.","type":"object","properties":{"action":{"description":"Custom or future elicitation action.\n\nValues beginning with `_` are reserved for implementation-specific\nextensions. Unknown values that do not begin with `_` are reserved for\nfuture ACP variants.","type":"string"}},"required":["action"],"not":{"anyOf":[{"type":"object","properties":{"action":{"type":"string","const":"accept"}},"required":["action"]},{"type":"object","properties":{"action":{"type":"string","const":"decline"}},"required":["action"]},{"type":"object","properties":{"action":{"type":"string","const":"cancel"}},"required":["action"]}]},"additionalProperties":true}],"x-side":"client","x-method":"elicitation/create"};
+const schema97 = {"description":"The user accepted the elicitation and provided content.","type":"object","properties":{"content":{"description":"The user-provided content, if any, as an object matching the requested schema.","type":["object","null"],"additionalProperties":{"$ref":"acp://schema/#/$defs/ElicitationContentValue"}}}};
+const schema98 = {"description":"Allowed wire representations for `ElicitationContentValue`.","anyOf":[{"title":"String","description":"String value accepted in elicitation response content.","type":"string"},{"title":"Integer","description":"Integer value accepted in elicitation response content.","type":"integer","format":"int64"},{"title":"Number","description":"Number value accepted in elicitation response content.","type":"number","format":"double"},{"title":"Boolean","description":"Boolean value accepted in elicitation response content.","type":"boolean"},{"title":"StringArray","description":"String array value accepted in elicitation response content.","type":"array","items":{"type":"string"}}]};
 
-function validate88(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate92(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 if(errors === 0){
@@ -3828,7 +4295,7 @@ if(data.content !== undefined){
 let data0 = data.content;
 const _errs1 = errors;
 if((!(data0 && typeof data0 == "object" && !Array.isArray(data0))) && (data0 !== null)){
-validate88.errors = [{instancePath:instancePath+"/content",schemaPath:"#/properties/content/type",keyword:"type",params:{type: schema94.properties.content.type},message:"must be object,null"}];
+validate92.errors = [{instancePath:instancePath+"/content",schemaPath:"#/properties/content/type",keyword:"type",params:{type: schema97.properties.content.type},message:"must be object,null"}];
 return false;
 }
 if(errors === _errs1){
@@ -3945,7 +4412,7 @@ else {
 vErrors.push(err6);
 }
 errors++;
-validate88.errors = vErrors;
+validate92.errors = vErrors;
 return false;
 }
 else {
@@ -3969,23 +4436,23 @@ break;
 }
 }
 else {
-validate88.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate92.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate88.errors = vErrors;
+validate92.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate87(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate91(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 let vErrors = null;
 let errors = 0;
 const _errs1 = errors;
 let valid0 = false;
 const _errs2 = errors;
-if(!(validate88(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate88.errors : vErrors.concat(validate88.errors);
+if(!(validate92(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate92.errors : vErrors.concat(validate92.errors);
 errors = vErrors.length;
 }
 if(errors === _errs2){
@@ -4413,7 +4880,7 @@ else {
 vErrors.push(err29);
 }
 errors++;
-validate87.errors = vErrors;
+validate91.errors = vErrors;
 return false;
 }
 else {
@@ -4429,23 +4896,23 @@ vErrors = null;
 }
 if(errors === 0){
 if(!(data && typeof data == "object" && !Array.isArray(data))){
-validate87.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
+validate91.errors = [{instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"}];
 return false;
 }
 }
-validate87.errors = vErrors;
+validate91.errors = vErrors;
 return errors === 0;
 }
 
 
-function validate86(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
+function validate90(data, {instancePath="", parentData, parentDataProperty, rootData=data}={}){
 /*# sourceURL="acp://export/CreateElicitationResponse" */;
 let vErrors = null;
 let errors = 0;
-if(!(validate87(data, {instancePath,parentData,parentDataProperty,rootData}))){
-vErrors = vErrors === null ? validate87.errors : vErrors.concat(validate87.errors);
+if(!(validate91(data, {instancePath,parentData,parentDataProperty,rootData}))){
+vErrors = vErrors === null ? validate91.errors : vErrors.concat(validate91.errors);
 errors = vErrors.length;
 }
-validate86.errors = vErrors;
+validate90.errors = vErrors;
 return errors === 0;
 }

@@ -1,5 +1,5 @@
 import { setImmediate as nextTick } from "node:timers/promises";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { epochAfterLoss } from "./epoch.ts";
 import { type Committed, EventLog } from "./event-log.ts";
@@ -102,7 +102,7 @@ test("for any timing of joins, disconnects and commits, every subscriber gets co
     fc.record({ do: fc.constant("wait" as const), steps: fc.integer({ min: 1, max: 5 }) }),
   );
   await fc.assert(
-    fc.asyncProperty(fc.scheduler(), fc.array(action, { minLength: 1, maxLength: 40 }), async (scheduler, actions) => {
+    fc.property(fc.scheduler(), fc.array(action, { minLength: 1, maxLength: 40 }), async (scheduler, actions) => {
       const { session, listeners, source } = slowLog(scheduler);
       const views: View[] = [];
       const dropped = new Set<View>();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import * as ws from "ws";
 import { frameAt, payloads, skipFrames, textFrame, textFrames } from "./text-frame.ts";
@@ -32,8 +32,8 @@ test.each([0, 1, 125, 126, 127, 65_535, 65_536, 65_537])("a payload of %i bytes 
   expect(received(textFrames(["é", text, "😀"]))).toEqual(["é", text, "😀"]);
 });
 
-test("a sequence of frames is divided correctly, for any content", () => {
-  fc.assert(
+test("a sequence of frames is divided correctly, for any content", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.string({ unit: "binary", maxLength: 300 })), fc.nat(), (texts, skipped) => {
       const wellFormed = texts.map((text) => text.toWellFormed());
       const run = Buffer.concat(wellFormed.map(textFrame));

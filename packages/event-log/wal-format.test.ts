@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { payloads } from "./text-frame.ts";
 import { decodeBatches, encodeBatch, encodeSections, SECTION, type SectionDraft } from "./wal-format.ts";
@@ -24,8 +24,8 @@ function textsOf({ kind, payload }: { kind: number; payload: Buffer }): string[]
   return kind === SECTION.events || kind === SECTION.roomEvents ? [...payloads(payload)] : [payload.toString("utf8")];
 }
 
-test("encoded sections are decoded unchanged, and payloads are the frames for clients", () => {
-  fc.assert(
+test("encoded sections are decoded unchanged, and payloads are the frames for clients", async () => {
+  await fc.assert(
     fc.property(batches, (drafts) => {
       const encoded = drafts.map(encodeBatch);
       const { sections, bytes } = decodeBatches(Buffer.concat(encoded.map((batch) => batch.bytes)));
@@ -39,8 +39,8 @@ test("encoded sections are decoded unchanged, and payloads are the frames for cl
   );
 });
 
-test("decoded sections can be encoded again", () => {
-  fc.assert(
+test("decoded sections can be encoded again", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.oneof(events, turn), { minLength: 1 }), (drafts) => {
       const { sections } = decodeBatches(encodeBatch(drafts).bytes);
       expect(decodeBatches(encodeSections(sections)).sections).toEqual(sections);
@@ -48,8 +48,8 @@ test("decoded sections can be encoded again", () => {
   );
 });
 
-test("a write-ahead log truncated at any byte yields its complete batches", () => {
-  fc.assert(
+test("a write-ahead log truncated at any byte yields its complete batches", async () => {
+  await fc.assert(
     fc.property(batches, fc.nat(), (drafts, cut) => {
       const encoded = drafts.map((batch) => encodeBatch(batch).bytes);
       const whole = Buffer.concat(encoded);
@@ -69,8 +69,8 @@ test("a write-ahead log truncated at any byte yields its complete batches", () =
   );
 });
 
-test("a change of any byte of the body is detected", () => {
-  fc.assert(
+test("a change of any byte of the body is detected", async () => {
+  await fc.assert(
     fc.property(events, fc.nat(), fc.integer({ min: 1, max: 255 }), (draft, place, change) => {
       const { bytes } = encodeBatch([draft]);
       const at = 8 + (place % (bytes.length - 8));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { wellFormedJson } from "./well-formed-json.ts";
 
@@ -15,9 +15,9 @@ test("a lone surrogate becomes U+FFFD, and text that only looks like its escape 
   ]);
 });
 
-test("for any text, the result is the same as that of String.toWellFormed", () => {
+test("for any text, the result is the same as that of String.toWellFormed", async () => {
   const unit = fc.constantFrom("\ud83d", "\udc4b", "\\", "u", "d83d", "a", '"', "\n");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(unit), (units) => {
       const text = units.join("");
       expect(JSON.parse(wellFormedJson(JSON.stringify(text)))).toBe(text.toWellFormed());

@@ -1,13 +1,13 @@
 import { Ajv } from "ajv";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseExact, validateExact } from "./exact-json.ts";
 
 const ID = 1234567890123456789n;
 
-test("integers keep their digits at every place of a text, also through a copy for another thread", () => {
+test("integers keep their digits at every place of a text, also through a copy for another thread", async () => {
   const integers = fc.oneof(fc.bigInt(-(2n ** 55n), 2n ** 55n), fc.bigInt(-(2n ** 64n), 2n ** 64n), fc.bigInt());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: "grapheme" }), fc.array(integers), integers, (name, list, last) => {
       for (const text of [`${last}`, `[${JSON.stringify(name)},${[...list, last]}]`, `{"__proto__":{${JSON.stringify(name)}:${last}}}`]) {
         expect(JSON.stringify(structuredClone(parseExact(text)))).toBe(text);

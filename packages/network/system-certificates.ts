@@ -23,6 +23,6 @@ function load(): void {
   try {
     tls.setDefaultCACertificates([...new Set([...tls.getCACertificates("default"), ...tls.getCACertificates("system")])]);
   } catch {
-    // The usual authorities remain if a certificate is damaged, and on Node.js 23 to 24.4, which lack the function.
+    // The usual authorities remain if a certificate is damaged.
   }
 }

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LineSplitter } from "./line-splitter.ts";
 
@@ -12,8 +12,8 @@ test("lines come without their ends, and the rest is kept", () => {
   expect(splitter.rest().toString()).toBe("");
 });
 
-test("however a stream is cut, its lines are the same", () => {
-  fc.assert(
+test("however a stream is cut, its lines are the same", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), fc.array(fc.nat(200), { maxLength: 10 }), (bytes, cuts) => {
       // Newlines are rare among random bytes.
       const stream = Buffer.from(bytes.map((byte) => (byte < 40 ? 10 : byte)));

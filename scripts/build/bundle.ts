@@ -113,7 +113,7 @@ async function combine(
     // Its default build is UMD, whose imports a bundler cannot follow.
     resolve: { alias: { "jsonc-parser": "jsonc-parser/lib/esm/main.js" } },
     // The oldest Node.js on which the package runs. It lacks `using`, for example.
-    transform: { target: "node22.19" },
+    transform: { target: "node26" },
     external: (name, importer = "") =>
       [...EXTERNAL, ...UNUSED].includes(name) ||
       // The bundler supplies the helpers for that target.

@@ -8,7 +8,7 @@ import { InstalledPackage } from "./testing/installed-package.ts";
 import { expectUsable } from "./testing/use-package.ts";
 
 const installed = await InstalledPackage.make();
-const OLD = oldNode(22);
+const OLD = oldNode();
 
 afterAll(() => installed[Symbol.asyncDispose]());
 
@@ -35,22 +35,10 @@ test("start explains its options, and rejects others", () => {
   expect(run("--prt", "0")).toMatchObject({ status: 2, stderr: expect.stringContaining("'--prt'") });
 });
 
-testWith("Node.js before 22").each(["diminuendo", "diminuendo-conformance"])("%s explains in one line that Node.js is too old", (name) => {
+testWith("an old Node.js").each(["diminuendo", "diminuendo-conformance"])("%s explains in one line that Node.js is too old", (name) => {
   const { status, stdout, stderr } = spawnSync(OLD ?? "", [installed.command(name), "chat"], { encoding: "utf8" });
   expect({ status, stdout }).toEqual({ status: 1, stdout: "" });
-  expect(stderr).toMatch(/^\S+ needs Node\.js 22\.\d+ or newer, and this is v\d+\.\d+\.\d+\. Put a newer one .*\n$/);
-});
-
-test.each([
-  ["22.13.1", "22.19"],
-  ["22.18.0", "22.19"],
-  ["22.19.0", undefined],
-  ["23.5.0", "23.11"],
-  ["23.11.0", undefined],
-])("on Node.js %s, the command asks for version %s", (version, needed) => {
-  const pretend = `--import=data:text/javascript,Object.defineProperty(process.versions,"node",{value:"${version}"})`;
-  const { status, stderr } = spawnSync(process.execPath, [pretend, installed.command("diminuendo"), "--help"], { encoding: "utf8" });
-  expect([status, /needs Node\.js (\S+)/.exec(stderr)?.[1]]).toEqual([needed === undefined ? 0 : 1, needed]);
+  expect(stderr).toMatch(/^\S+ needs Node\.js 26 or newer, and this is v\d+\.\d+\.\d+\. Put a newer one .*\n$/);
 });
 
 test("--version prints the version", () => {

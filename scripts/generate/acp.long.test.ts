@@ -174,8 +174,8 @@ const mutated = (type: string) =>
     return changed(sample, add ? [...path.slice(0, -1), "unheardOf"] : path, other);
   });
 
-test.each(TYPES)("a %s is judged as the protocol's own library judges it, whatever is wrong with it", (type) => {
-  fc.assert(
+test.each(TYPES)("a %s is judged as the protocol's own library judges it, whatever is wrong with it", async (type) => {
+  await fc.assert(
     fc.property(mutated(type), (value) => {
       expect([JSON.stringify(value), accepts(type, value)]).toEqual([JSON.stringify(value), theyAccept(type, value)]);
     }),
@@ -194,8 +194,8 @@ test.each(TYPES)("a %s with anything in every single place is judged alike", (ty
   }
 });
 
-test.each(TYPES)("no JSON makes the check of a %s throw", (type) => {
-  fc.assert(
+test.each(TYPES)("no JSON makes the check of a %s throw", async (type) => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       expect(typeof accepts(type, value)).toBe("boolean");
     }),

@@ -11,7 +11,7 @@ import { SpecError } from "./spec-error.ts";
 const SCHEMA = fileURLToPath(import.meta.resolve("@agentclientprotocol/sdk/schema/v1/schema.json"));
 const SOURCE = "node_modules/@agentclientprotocol/sdk/schema/v1/schema.json";
 /** Optional methods whose capabilities the gateway does not announce. Calls fail with `METHOD_NOT_FOUND`. */
-const UNANNOUNCED: readonly string[] = ["auth/status"];
+const UNANNOUNCED: readonly string[] = ["auth/status", "session/options"];
 
 /** A type in the schema, with the protocol's annotations. */
 interface Definition {

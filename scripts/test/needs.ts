@@ -36,8 +36,7 @@ const CHECKS = {
   Linux: () => process.platform === "linux",
   "user namespaces": () => succeeds("unshare", "--user", "--map-root-user", "--mount", "mount", "-t", "tmpfs", "tmpfs", "/tmp"),
   "git-lfs": () => succeeds("git", "lfs", "version"),
-  "Node.js before 22": () => oldNode(22) !== null,
-  "Node.js before 24": () => oldNode(24) !== null,
+  "an old Node.js": () => oldNode() !== null,
   Go: () => isOnPath("go"),
   Java: () =>
     ["javac", "checkstyle"].every(isOnPath) && ["jackson-databind", "junit4"].every((name) => existsSync(`/usr/share/java/${name}.jar`)),

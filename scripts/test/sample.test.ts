@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { currentSample, range, Sample, seedOf } from "./sample.ts";
 import { SHARDS } from "./shards.ts";

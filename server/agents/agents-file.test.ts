@@ -1,6 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ConfigError } from "../core/config/environment.ts";
 import { temporaryFolder } from "../test/fixtures/temporary-folder.ts";
@@ -108,13 +108,13 @@ test("every problem is named at once, each once", () => {
   expect(problemsOf(file)).toHaveLength(3);
 });
 
-test("no file breaks the reader", () => {
+test("no file breaks the reader", async () => {
   const entry = fc.oneof(
     fc.jsonValue(),
     fc.record({ runtime: fc.constantFrom("acp", "demo"), command: fc.jsonValue(), script: fc.jsonValue() }),
   );
-  fc.assert(fc.property(fc.dictionary(fc.string(), entry), (file) => void problemsOf(file)));
-  fc.assert(fc.property(fc.string(), (text) => void problemsOf(text)));
+  await fc.assert(fc.property(fc.dictionary(fc.string(), entry), (file) => void problemsOf(file)));
+  await fc.assert(fc.property(fc.string(), (text) => void problemsOf(text)));
 });
 
 test.each([

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { costsCredits, fromMicros, requestCost, toMicros, turnCost } from "./credits.ts";
 
@@ -27,11 +27,11 @@ test.each<[string, Parameters<typeof turnCost>[0], number, number, number]>([
   expect(turnCost(pricing, { inputTokens, outputTokens }).total).toBe(cost);
 });
 
-test("a turn never costs less than its exact price, nor two millionths more", () => {
+test("a turn never costs less than its exact price, nor two millionths more", async () => {
   const micros = fc.integer({ min: 0, max: 10 ** 8 });
   const tokens = fc.integer({ min: 0, max: 10 ** 9 });
   const credits = (amount: number) => (amount / 10 ** 6).toFixed(6);
-  fc.assert(
+  await fc.assert(
     fc.property(micros, micros, micros, tokens, tokens, (turn, input, output, inputTokens, outputTokens) => {
       const pricing = { reserve: "0", turn: credits(turn), inputTokens: credits(input), outputTokens: credits(output) };
       const thousandths = BigInt(turn) * 1000n + BigInt(input) * BigInt(inputTokens) + BigInt(output) * BigInt(outputTokens);
@@ -42,10 +42,10 @@ test("a turn never costs less than its exact price, nor two millionths more", ()
   );
 });
 
-test("more tokens never cost less", () => {
+test("more tokens never cost less", async () => {
   const pricing = { reserve: "0", inputTokens: "0.000333", outputTokens: "0.000007" };
   const tokens = fc.integer({ min: 0, max: 10 ** 9 });
-  fc.assert(
+  await fc.assert(
     fc.property(tokens, tokens, tokens, (inputTokens, outputTokens, more) => {
       const cost = turnCost(pricing, { inputTokens, outputTokens }).total;
       expect(turnCost(pricing, { inputTokens: inputTokens + more, outputTokens }).total).toBeGreaterThanOrEqual(cost);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { cpuTimeOf } from "../../scripts/test/clock.ts";
 import { currentSample } from "../../scripts/test/sample.ts";
@@ -83,7 +83,7 @@ test("a long line is shortened between words, and a long word between characters
   expect(promptTitle("汉".repeat(100))).toBe(`${"汉".repeat(59)}…`);
 });
 
-test("any prompt gives a short title on one line, or none, quickly", () => {
+test("any prompt gives a short title on one line, or none, quickly", async () => {
   const pieces = fc.constantFrom(
     "<",
     ">",
@@ -107,7 +107,7 @@ test("any prompt gives a short title on one line, or none, quickly", () => {
     "/",
     "~",
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.oneof(
         fc.string({ unit: "binary", maxLength: 300 }),

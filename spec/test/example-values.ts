@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { JsonSchema } from "@diminuendo/typespec-protocol/model";
 import * as fc from "fast-check";
+import { xorshift128plus } from "pure-rand/generator/xorshift128plus";
 import { optionsOf } from "../../conformance/negatives/schema.ts";
 import { FORMS, hasForm, isWithin } from "../../conformance/negatives/texts.ts";
 import { parsed } from "./example-files.ts";
@@ -94,7 +95,9 @@ function textFor(name: string, schema: JsonSchema): string | undefined {
   const fits = (text?: string) => text !== undefined && isWithin(schema, text) && hasForm(schema, text);
   const words = `Example ${name.replace(/[A-Z]/g, " $&").toLowerCase()}`.padEnd(minLength, ".").slice(0, maxLength);
   const usual = [TEXTS[format ?? contentEncoding ?? ""], words, "example".padEnd(minLength, "s"), TEXTS["uri"], ...FORMS].find(fits);
+  if (usual !== undefined) return usual;
   // The generator knows no assertions, so `fits` alone checks them.
-  const form = () => fc.stringMatching(new RegExp(pattern.replace(/\(\?<?[=!](?:\\.|[^()\\]|\([^()]*\))*\)|\\b/g, ""), "u"));
-  return usual ?? fc.sample(form(), { seed: 1, numRuns: 1000 }).find(fits);
+  const form = fc.stringMatching(new RegExp(pattern.replace(/\(\?<?[=!](?:\\.|[^()\\]|\([^()]*\))*\)|\\b/g, ""), "u"));
+  const random = new fc.Random(xorshift128plus(1));
+  return Array.from({ length: 1000 }, () => form.generate(random, undefined).value).find(fits);
 }

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ConfigSubscriptions } from "./config-subscriptions.ts";
 
@@ -82,9 +82,9 @@ test("scopes do not meet", () => {
   ]);
 });
 
-test("wherever it is cut, and however often, every change is told once and in order", () => {
+test("wherever it is cut, and however often, every change is told once and in order", async () => {
   const change = fc.record({ step: fc.integer({ min: 0, max: 2 }), key: fc.constantFrom("a", "b") });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change), fc.array(fc.nat(12)), (steps, cuts) => {
       const changes: ReturnType<typeof update>[] = [];
       for (const [index, { step, key }] of steps.entries()) changes.push(update((changes.at(-1)?.revision ?? 11) + step, key, index));

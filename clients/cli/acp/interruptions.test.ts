@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { useSample } from "../../../scripts/test/sample.ts";
 import { FakeWorld } from "./testing/fake-world.ts";
@@ -217,8 +217,8 @@ function expectWhole({ gateway, updates }: Run, session: Name): void {
   expect(updates[session]).toEqual(model.told);
 }
 
-test("whatever is cut whenever: every update once and in order, every call answered once, every question asked once, what is stopped and nothing else ends as cancelled, and no session waits for another", () => {
-  fc.assert(
+test("whatever is cut whenever: every update once and in order, every call answered once, every question asked once, what is stopped and nothing else ends as cancelled, and no session waits for another", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 20, maxLength: 100 }), (steps) => {
       const run = new Run();
       for (const action of steps) run.take(action);

@@ -34,7 +34,7 @@ export class StdioBridge {
   /** Starts reading from the editor. The process exits when the input ends. */
   start(): void {
     const lines = new LineSplitter(LIMITS.acpFrameBytes);
-    process.stdin.on("data", (chunk) => {
+    process.stdin.on("data", (chunk: Buffer) => {
       for (const line of lines.push(chunk)) this.#bridge.receiveLine(line);
       if (this.#link.isFull) process.stdin.pause();
     });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { SessionItem } from "#sdk";
 import { coloured, plain } from "../style.ts";
@@ -406,7 +406,7 @@ test("an agent cannot command the terminal, wherever it tries", () => {
   expect(text).not.toMatch(/(?![\n\t])\p{Cc}/u);
 });
 
-test("how a text is cut into pieces makes no difference to what is printed", () => {
+test("how a text is cut into pieces makes no difference to what is printed", async () => {
   const pieces = fc.array(fc.string({ unit: fc.constantFrom("a", "b", "\n"), minLength: 1, maxLength: 8 }), {
     minLength: 1,
     maxLength: 12,
@@ -416,7 +416,7 @@ test("how a text is cut into pieces makes no difference to what is printed", () 
     ["thinking.progress", "text", {}],
     ["terminal.stream", "data", { terminalId: "t1", stream: "stdout" }],
   ] as const) {
-    fc.assert(
+    await fc.assert(
       fc.property(pieces, (texts) => {
         const whole = printed([{ type, [field]: texts.join(""), ...rest }]);
         expect(printed(texts.map((text) => ({ type, [field]: text, ...rest })))).toBe(whole);
@@ -425,7 +425,7 @@ test("how a text is cut into pieces makes no difference to what is printed", () 
   }
 });
 
-test("whatever comes after text, nothing of it stands in the middle of a line", () => {
+test("whatever comes after text, nothing of it stands in the middle of a line", async () => {
   const others = fc.constantFrom<Fields>(
     { type: "steered", content: "S", userId: "u" },
     { type: "terminal.stream", terminalId: "t1", stream: "stdout", data: "T" },
@@ -433,7 +433,7 @@ test("whatever comes after text, nothing of it stands in the middle of a line", 
     { type: "turn_stopped", partialText: "", usage },
   );
   const texts = fc.constantFrom<Fields>({ type: "text_delta", text: "x" }, { type: "text_delta", text: "x\n" });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(others, texts), { maxLength: 20 }), (events) => {
       for (const printedLine of printed(events).split("\n")) {
         expect(printedLine).toMatch(/^(x*|H*|↪ S {2}u| {4}│ T+|Stopped\. — 1 tokens in, 2 out)$/);

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { PassThrough, Writable } from "node:stream";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Terminal } from "./terminal.ts";
 
@@ -193,7 +193,7 @@ test("nothing that is printed is lost, repeated or out of order, whatever is typ
     fc.record({ kind: fc.constant("ask" as const), text: fc.constantFrom("> ", "name: ", null) }),
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 30 }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 30 }), async (steps) => {
       const { screen, terminal, type } = open();
       let printed = "";
       for (const { kind, text } of steps) {

@@ -6,9 +6,9 @@ import { BridgeProcess, DIMINUENDO } from "../testing/bridge-process.ts";
 import { oldNode } from "../testing/old-node.ts";
 import { ScriptedAcpGateway } from "../testing/scripted-acp-gateway.ts";
 
-const OLD = oldNode(24);
+const OLD = oldNode();
 
-testWith("Node.js before 24")("an old Node.js hands over to the project's own, with pipes and exit code", async () => {
+testWith("an old Node.js")("an old Node.js hands over to the project's own, with pipes and exit code", async () => {
   const gateway = await ScriptedAcpGateway.start();
   const bridge = new BridgeProcess(gateway.url, { node: OLD ?? "" });
   await Promise.all([gateway.open(), bridge.ask("initialize", { protocolVersion: 1 })]);
@@ -16,7 +16,7 @@ testWith("Node.js before 24")("an old Node.js hands over to the project's own, w
   expect(spawnSync(OLD ?? "", [DIMINUENDO, "acp", "--nonsense"], { stdio: "ignore" }).status).toBe(2);
 });
 
-testWith("Node.js before 24").each(["SIGTERM", "SIGINT", "SIGHUP"] as const)("an old Node.js that gets %s passes it on", async (signal) => {
+testWith("an old Node.js").each(["SIGTERM", "SIGINT", "SIGHUP"] as const)("an old Node.js that gets %s passes it on", async (signal) => {
   const gateway = await ScriptedAcpGateway.start();
   const child = spawn(OLD ?? "", [DIMINUENDO, "acp", "--url", gateway.url], { stdio: ["pipe", "ignore", "ignore"] });
   onTestFinished(() => {

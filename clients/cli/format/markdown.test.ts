@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { coloured, harmless, plain, type Style } from "../style.ts";
 import { EMPTY_STREAM, formatMarkdown, streamMarkdown } from "./markdown.ts";
@@ -57,9 +57,9 @@ function streamed(pieces: string[], style: Style): string {
   return texts.join("").replace(/\n$/, "");
 }
 
-test("the division into pieces does not matter", () => {
+test("the division into pieces does not matter", async () => {
   const pieces = fc.array(fc.constantFrom(...PIECES), { size: "medium" });
-  fc.assert(
+  await fc.assert(
     fc.property(pieces, (all) => void expect(streamed(all, tagged)).toBe(formatMarkdown(all.join(""), tagged))),
     { numRuns: 200 },
   );

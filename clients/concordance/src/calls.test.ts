@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { isDeeper } from "./calls.ts";
 import { parseLossless } from "./generated/large-integers.ts";
@@ -10,8 +10,8 @@ function depthOf(value: unknown): number {
   return 1 + Math.max(0, ...Object.values(value).map(depthOf));
 }
 
-test("the nesting of a text is that of its value, whatever stands in its strings", () => {
-  fc.assert(
+test("the nesting of a text is that of its value, whatever stands in its strings", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 6, stringUnit: fc.constantFrom("{", "[", "]", "}", '"', "\\", "a") }), (value) => {
       const text = JSON.stringify(value);
       const depth = depthOf(value);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Change } from "../../../generated/concordance/types.ts";
 import { compareStreams } from "./compare-streams.ts";
@@ -42,9 +42,9 @@ test.each([
   expect(compareStreams(LOG, LOG.with(2, { ...(LOG[2] as Change), ...more }))).toMatch(/instead of/);
 });
 
-test("rejects every stream that differs from the log", () => {
+test("rejects every stream that differs from the log", async () => {
   const pieces = fc.array(fc.constantFrom(...LOG), { maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(pieces, (stream) => {
       expect(compareStreams(LOG, stream) === null).toBe(JSON.stringify(stream) === JSON.stringify(LOG));
     }),

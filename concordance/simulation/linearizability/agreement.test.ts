@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { useSample } from "../../../scripts/test/sample.ts";
 import { checkHistory, checkWith } from "./check.ts";
@@ -36,8 +36,8 @@ function isWitness(history: readonly Operation[], order: readonly Operation[]): 
   return new Set(order).size === order.length && history.every((operation) => operation.result === "unknown" || order.includes(operation));
 }
 
-test("histories of a sequential store are linearizable, however its clients overlap", () => {
-  fc.assert(
+test("histories of a sequential store are linearizable, however its clients overlap", async () => {
+  await fc.assert(
     fc.property(shape, (each) => {
       expect(checkHistory(randomHistory(each))).toEqual({ verdict: "linearizable" });
     }),
@@ -45,8 +45,8 @@ test("histories of a sequential store are linearizable, however its clients over
   );
 });
 
-test("the order found explains the history", () => {
-  fc.assert(
+test("the order found explains the history", async () => {
+  await fc.assert(
     fc.property(shape, (each) => {
       const history = randomHistory(each);
       const model = createStoreModel(history);
@@ -59,9 +59,9 @@ test("the order found explains the history", () => {
   );
 });
 
-test("with one corrupted result, the verdict equals that of a search through all orders", () => {
+test("with one corrupted result, the verdict equals that of a search through all orders", async () => {
   const verdicts = { linearizable: 0, "not linearizable": 0, undecided: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(smallShape, fc.nat(), (each, seed) => {
       const history = corrupted(randomHistory(each), seed);
       fc.pre(history !== null);
@@ -93,9 +93,9 @@ const nonsense = fc.array(
   { maxLength: 8 },
 );
 
-test("for random histories of a register, the verdict equals that of a search through all orders", () => {
+test("for random histories of a register, the verdict equals that of a search through all orders", async () => {
   const verdicts = { linearizable: 0, "not linearizable": 0, undecided: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(nonsense, (history) => {
       const { verdict } = checkWith(registerModel, history);
       verdicts[verdict]++;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { BadHistory } from "./history.ts";
 import { readJsonLines } from "./json-lines.ts";
@@ -6,8 +6,8 @@ import { randomHistory } from "./testing/random-history.ts";
 
 const set = { process: 1, op: "set", namespace: "n", key: "k", arguments: { value: [1] }, result: { version: 1 }, start: 1, end: 2 };
 
-test("a written history is read unchanged", () => {
-  fc.assert(
+test("a written history is read unchanged", async () => {
+  await fc.assert(
     fc.property(fc.nat(), (seed) => {
       const history = randomHistory({ seed, operations: 40, keys: 3, processes: 4, batches: 0.2, lists: 0.1, unknown: 0.1 });
       const text = history.map(({ args, ...rest }) => `${JSON.stringify({ ...rest, arguments: args })}\n`).join("");

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { temporaryFolder } from "../../testing/temporary-folder.ts";
 import type { Change } from "../change.ts";
@@ -39,7 +39,7 @@ function rowsOf(changes: readonly Change[]): Row[] {
 test("records are the same after they were read from a file and added to a store", async () => {
   const path = join(await temporaryFolder(), "copy.db");
   const at = { index: 1, term: 1, membership: [] };
-  fc.assert(
+  await fc.assert(
     fc.property(changes, (written) => {
       const rows = rowsOf(written);
       const sum = rows.reduce((sum, row) => addChecksum(sum, row[CHECKSUM]), 0);
@@ -50,7 +50,7 @@ test("records are the same after they were read from a file and added to a store
         const [store, verifier] = [new RecordStore(), new Verifier(path)];
         const read: Change[] = [];
         for (let page = reader.page(); page !== null; page = reader.page()) {
-          for (const record = new RecordCursor(page); record.next(); ) {
+          for (const record = new RecordCursor(page); record.next();) {
             verifier.verifyCursor(record);
             const id = store.addPacked(record);
             expect(store.valueLengthOf(id)).toBe(record.value?.length ?? 0);
@@ -85,7 +85,7 @@ test("long values do not make the pages of short ones small, and no page is larg
   const revisions: number[] = [];
   for (let page = reader.page(); page !== null; page = reader.page()) {
     sizes.push(page.texts.length);
-    for (const record = new RecordCursor(page); record.next(); ) revisions.push(record.revision);
+    for (const record = new RecordCursor(page); record.next();) revisions.push(record.revision);
   }
   close();
   expect(revisions).toEqual(rows.map((_, revision) => revision));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { useSample } from "../../../scripts/test/sample.ts";
 import { temporaryFolder } from "../../testing/temporary-folder.ts";
@@ -49,7 +49,7 @@ test("the file has exactly the records of the machine, for any commands and chec
     },
   );
   await fc.assert(
-    fc.asyncProperty(anyBounds, steps, async (bounds, steps) => {
+    fc.property(anyBounds, steps, async (bounds, steps) => {
       const folder = await temporaryFolder();
       let state = await openTestState(folder, { bounds });
       for (const step of [...steps, "reopen" as const]) {

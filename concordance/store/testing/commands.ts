@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Command, Operation } from "../command.ts";
 
 /** "tenant:a" is a string prefix of "tenant:ab" but does not cover it. */

@@ -88,8 +88,7 @@ export const REJECTION_CHECKS: Check[] = [
           connection.until({ id: "lost" }, "CC-ERROR-1", new Map(), within),
           put(context, { namespace, key: "also", node: follower }),
         ]);
-        // Node.js 22 has no `(?i:…)`.
-        const message = { $matches: "([Nn][Oo][Tt] |[Uu][Nn])[Kk][Nn][Oo][Ww][Nn]" };
+        const message = { $matches: "(?i:(not |un)known)" };
         verifyMatch({ error: { code: -32008, message, data: { code: "PROPOSAL_TIMEOUT" } } }, answer, "CC-ERROR-2");
         const unknown = {
           status: 503,

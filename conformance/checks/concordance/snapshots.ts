@@ -1,6 +1,7 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import type { Check } from "../../runner/check.ts";
 import type { CheckContext } from "../../runner/check-context.ts";
 import { verify, verifyEqual } from "../../runner/connection.ts";
@@ -21,8 +22,6 @@ async function backup(context: CheckContext): Promise<Buffer> {
 
 /** Returns all texts and blobs of a SQLite file, joined, independently of its schema. @throws RuleBroken if the file is corrupt */
 async function contentsOf(file: string): Promise<string> {
-  // Node.js 22 prints a warning when this module is loaded, so load it only here.
-  const { DatabaseSync } = await import("node:sqlite");
   const database = new DatabaseSync(file, { readOnly: true });
   try {
     verifyEqual(

@@ -9,8 +9,8 @@ const histories = fc.record({
   since: fc.nat({ max: 4 }),
 });
 
-test("whatever connections are lost, every change after the first `since` comes once and in order", () => {
-  fc.assert(
+test("whatever connections are lost, every change after the first `since` comes once and in order", async () => {
+  await fc.assert(
     fc.property(histories, ({ batches, cuts, since }) => {
       const log = batches.flatMap((count, index) => Array.from({ length: count }, (_, place) => ({ revision: index + 1, place })));
       const cursor = new ResumeCursor(since);
@@ -105,10 +105,10 @@ function connectionEvents(
   return events.slice(0, upTo);
 }
 
-test("however often and wherever it is lost, every change is new exactly once, in order", () => {
+test("however often and wherever it is lost, every change is new exactly once, in order", async () => {
   const batches = fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1, maxLength: 12 });
   const losses = fc.array(fc.nat({ max: 30 }), { maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(batches, losses, fc.array(fc.boolean(), { maxLength: 50 }), fc.nat({ max: 5 }), (sizes, cuts, progress, since) => {
       // Revisions have gaps, as changes of other namespaces use some.
       const log = sizes.flatMap((size, index) => Array.from({ length: size }, () => (index + 1) * 2));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { testContext } from "../acp/testing/start-test-agent.ts";
 import { RecordingOutput } from "../testing/recording-output.ts";
@@ -11,7 +11,7 @@ async function startEcho() {
 test("echo says what it was told, whatever that is", async () => {
   const instance = await startEcho();
   await fc.assert(
-    fc.asyncProperty(fc.string({ unit: "binary", maxLength: 300 }), async (text) => {
+    fc.property(fc.string({ unit: "binary", maxLength: 300 }), async (text) => {
       const output = new RecordingOutput();
       expect(await instance.prompt({ text, attachments: [] }, output)).toEqual({ kind: "complete", stopReason: "end_turn" });
       expect(output.saidText).toBe(text);

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { AgentEvent } from "../runtime/agent-runtime.ts";
 import { eventChecker } from "../testing/event-schema.ts";
@@ -79,7 +79,7 @@ test("a tool call starts first and ends once, also if its ID is used again", () 
   ]);
 });
 
-test("whatever a coordinator sends, the events are valid", () => {
+test("whatever a coordinator sends, the events are valid", async () => {
   const turns = JSON.parse(readFileSync(new URL("testing/coordinator-messages.json", import.meta.url), "utf8")) as Record<string, object[]>;
   const names = Object.values(turns)
     .flat()
@@ -103,7 +103,7 @@ test("whatever a coordinator sends, the events are valid", () => {
     messageType: fc.constantFrom(...names.filter((name) => typeof name === "string")),
     content: fc.oneof(fc.dictionary(fc.constantFrom(...fields), fc.jsonValue({ maxDepth: 2 })), fc.jsonValue({ maxDepth: 1 })),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(message, { maxLength: 8 }), (messages) => {
       for (const event of play(messages).recorded) {
         if (["text", "thought", "question", "permission"].includes(event.type)) continue;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { OutputTail } from "./output-tail.ts";
 
@@ -30,9 +30,9 @@ test.each([
   expect(tail.read()).toEqual({ text: kept, truncated });
 });
 
-test("however the text is pushed, what is kept is the longest end of whole characters that fits", () => {
+test("however the text is pushed, what is kept is the longest end of whole characters that fits", async () => {
   const pieces = fc.array(fc.string({ unit: "binary" }), { maxLength: 40 });
-  fc.assert(
+  await fc.assert(
     fc.property(pieces, fc.integer({ min: 0, max: 64 }), (given, limit) => {
       const tail = new OutputTail(limit);
       let whole = "";

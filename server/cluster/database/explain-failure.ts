@@ -19,7 +19,7 @@ export function isMistake(error: unknown): boolean {
 }
 
 /** Returns the message for an operator whose database cannot be used, with the setting to check. */
-export function explainFailure(error: NodeJS.ErrnoException, url: string, variable = "DATABASE_URL"): string {
+export function explainFailure(error: Error & { code?: string | undefined }, url: string, variable = "DATABASE_URL"): string {
   const { message, code = "" } = error;
   const cause = `PostgreSQL cannot be used: ${message || code}`;
   // That of a password file ends with its own remedy.

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ROLES } from "../../../generated/gateway/permissions.ts";
 import { currentSample } from "../../../scripts/test/sample.ts";
@@ -368,7 +368,7 @@ test("all problems are reported at once", () => {
   expect(() => readConfig(env)).toThrow(problems.join("\n"));
 });
 
-test("for any environment, invalid variables are named, and an accepted configuration is safe", () => {
+test("for any environment, invalid variables are named, and an accepted configuration is safe", async () => {
   const odd = ["true", "1", "0.0.0.0", "https://a.example", "http://a.example/x?y#z", "*", "[", "//", "http:", "\0", "\ud800", "__proto__"];
   const wild = fc.oneof(fc.constantFrom(...odd), fc.string({ unit: "binary" }), fc.webUrl());
   const values = Object.entries(FINE).map(([name, fine]) => {
@@ -378,7 +378,7 @@ test("for any environment, invalid variables are named, and an accepted configur
   const env = fc.record(Object.fromEntries(values), { requiredKeys: [] });
   const runs = currentSample().runs(600, 3000);
   let accepted = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(env, (given) => {
       const problems = problemsOf(Object.freeze(given as Env));
       for (const problem of problems) expect(VARIABLES).toContain(/^(\w+): .+\.$/s.exec(problem)?.[1]);

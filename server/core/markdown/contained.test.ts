@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { marked } from "marked";
 import { expect, test } from "vitest";
 import { contained } from "./contained.ts";
@@ -21,7 +21,7 @@ test("ordinary Markdown stays as it is", () => {
   expect(contained(markdown)).toBe(markdown);
 });
 
-test("no text runs in a viewer, or swallows the next section", () => {
+test("no text runs in a viewer, or swallows the next section", async () => {
   const pieces = [
     "<script>",
     "a</script>",
@@ -49,5 +49,5 @@ test("no text runs in a viewer, or swallows the next section", () => {
     expect(html).not.toMatch(/<script|<!--|<img|href="javascript/);
     expect(html).toMatch(/<h2>Agent<\/h2>\n$/);
   });
-  fc.assert(property, { numRuns: 500 });
+  await fc.assert(property, { numRuns: 500 });
 });

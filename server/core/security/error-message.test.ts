@@ -149,8 +149,8 @@ const texts = fc.oneof(
   fc.string({ unit: "binary", maxLength: 2 * LIMIT }),
 );
 
-test("for any text, it does not throw, the result is short enough, and safe text stays unchanged", () => {
-  fc.assert(
+test("for any text, it does not throw, the result is short enough, and safe text stays unchanged", async () => {
+  await fc.assert(
     fc.property(texts, (text) => {
       const safe = safeMessage(text);
       expect(safe).not.toBe("");
@@ -163,9 +163,9 @@ test("for any text, it does not throw, the result is short enough, and safe text
 
 const words = fc.constantFrom("see", "(", "`", "<", ",", ";", "=", '"', "'", "|", "*", " ", "\n", "\t", "→", "和");
 
-test("a path is removed after any character that is not part of a word", () => {
+test("a path is removed after any character that is not part of a word", async () => {
   const path = fc.array(fc.stringMatching(/^[a-z_]{1,8}$/), { minLength: 1, maxLength: 4 }).map((parts) => `/${parts.join("/")}Q`);
-  fc.assert(
+  await fc.assert(
     fc.property(words, path, words, (before, path, after) => {
       const gap = before === "see" ? " " : "";
       expect(safeMessage(`x ${before}${gap}${path}${after === "see" ? " see" : after} y`)).not.toContain("Q");

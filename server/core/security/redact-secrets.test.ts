@@ -23,8 +23,8 @@ const pieces = fc.constantFrom(
   ...["AIzaSyA123456", "AKIAIOSFODNN7EXAMPLE", "://", "@", ": ", "=", " ", "\n", '"', "\\", "-----BEGIN PRIVATE KEY-----", "a", "é"],
 );
 
-test("if mayContainSecrets is false, a text contains no secret, plain or escaped as JSON", () => {
-  fc.assert(
+test("if mayContainSecrets is false, a text contains no secret, plain or escaped as JSON", async () => {
+  await fc.assert(
     fc.property(fc.array(pieces, { maxLength: 6 }), (parts) => {
       const text = parts.join("");
       if (redactSecrets(text) === text) return;

@@ -48,7 +48,7 @@ test("ordinary text passes a stream at once", () => {
   for (const piece of ["The fi", "rst t", "ok", " is ", "fine. t"]) expect(stream.next(piece)).toBe(piece);
 });
 
-test("a value is not passed on in pieces, even if something else comes between them", () => {
+test("a value is not passed on in pieces, even if something else comes between them", async () => {
   const parts = fc.array(fc.constantFrom(TOKEN, "tok-", "tok-4f9a", "a", " ", "first line", "second line of it", "4f9a1c7e2b"), {
     maxLength: 8,
   });
@@ -66,7 +66,7 @@ test("a value is not passed on in pieces, even if something else comes between t
     expect(whole).not.toContain("second line of it");
     if (!/tok-4|seco/.test(text)) expect(whole).toBe(text);
   });
-  fc.assert(run, { numRuns: 2000 });
+  await fc.assert(run, { numRuns: 2000 });
 });
 
 test("a stream that has begun also removes a secret that is added later", () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { addDecimals, fromScaled, toScaled } from "./money.ts";
 
@@ -53,8 +53,8 @@ test.each([
   expect(fromScaled(scaled, places)).toBe(text);
 });
 
-test("what is written is read back, and has no zero too many", () => {
-  fc.assert(
+test("what is written is read back, and has no zero too many", async () => {
+  await fc.assert(
     fc.property(fc.bigInt(), fc.integer({ min: 0, max: 20 }), (scaled, places) => {
       const text = fromScaled(scaled, places);
       expect(toScaled(text, places)).toBe(scaled);
@@ -63,8 +63,8 @@ test("what is written is read back, and has no zero too many", () => {
   );
 });
 
-test("sums are exact, whatever the order", () => {
-  fc.assert(
+test("sums are exact, whatever the order", async () => {
+  await fc.assert(
     fc.property(decimals, decimals, decimals, (a, b, c) => {
       const sum = addDecimals(a, b);
       expect(toScaled(sum, PLACES)).toBe(toScaled(a, PLACES) + toScaled(b, PLACES));
@@ -74,8 +74,8 @@ test("sums are exact, whatever the order", () => {
   );
 });
 
-test("a number and its opposite come to nothing, and nothing changes a number but its form", () => {
-  fc.assert(
+test("a number and its opposite come to nothing, and nothing changes a number but its form", async () => {
+  await fc.assert(
     fc.property(decimals, (text) => {
       const opposite = text.startsWith("-") ? text.slice(1) : `-${text}`;
       expect(addDecimals(text, opposite)).toBe("0");

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { renderTemplate } from "./template.ts";
 
@@ -47,7 +47,7 @@ test("whatever the data, the result fits, is well-formed and has all instruction
   const text = fc.string({ unit: fc.constantFrom("a", "😀", "\n"), maxLength: 300, size: "max" });
   const fields = fc.array(fc.constantFrom(0, 1, 2), { maxLength: 8 });
   await fc.assert(
-    fc.asyncProperty(fc.tuple(text, text, text), fields, fc.nat(500), async (body, used, spare) => {
+    fc.property(fc.tuple(text, text, text), fields, fc.nat(500), async (body, used, spare) => {
       const template = `${used.map((field) => `R{{body.${field}}}`).join("")}R`;
       const rendered = await renderTemplate(template, { body }, template.length + spare);
       expect([...rendered].length).toBeLessThanOrEqual(template.length + spare);

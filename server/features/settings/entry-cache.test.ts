@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type CachedKey, EntryCache } from "./entry-cache.ts";
 
@@ -33,9 +33,9 @@ test("what one owner drops is its own only", () => {
   expect([cache.peek("a"), cache.peek("b")?.entry?.value]).toEqual([undefined, 2]);
 });
 
-test("whatever is kept and dropped, the bytes are those of what is there, and the bounds hold", () => {
+test("whatever is kept and dropped, the bytes are those of what is there, and the bounds hold", async () => {
   const step = fc.record({ id: fc.constantFrom("a", "b", "c", "d"), size: fc.nat(300), owner: fc.nat(1), drops: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step), (steps) => {
       const cache = new EntryCache(3, 2000);
       const owners = [{}, {}];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { SCALARS as STORE } from "../../../generated/concordance/scalars.ts";
 import type { ConfigScope, Role } from "../../../generated/gateway/types.ts";
@@ -64,10 +64,10 @@ function ownerOf({ scope, sessionId, projectId, deviceId }: ConfigTarget, tenant
   return JSON.stringify([tenantId, scope, isOfUser ? userId : null, sessionId, projectId, deviceId]);
 }
 
-test("no two owners share a namespace, none covers another one's, and every one is a namespace to the store", () => {
+test("no two owners share a namespace, none covers another one's, and every one is a namespace to the store", async () => {
   const pattern = new RegExp(STORE.Namespace.pattern);
   const owners = new Map<string, string>();
-  fc.assert(
+  await fc.assert(
     fc.property(anyTenant, anyUser, anyTarget, (tenantId, userId, target) => {
       const { namespace } = locate(target, member(userId, tenantId), "write");
       expect(namespace).toMatch(pattern);

@@ -59,6 +59,5 @@ export class TextCollector {
 }
 
 function cpuMs(): number {
-  // Node.js has `threadCpuUsage` since version 22.19.
-  return toCpuMs(process.threadCpuUsage?.() ?? process.cpuUsage());
+  return toCpuMs(process.threadCpuUsage());
 }

@@ -1,5 +1,5 @@
 import { buffer } from "node:stream/consumers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { boundaryOf, readParts } from "./multipart-reader.ts";
 
@@ -37,7 +37,7 @@ test("every way of cutting a form into pieces gives the same parts", async () =>
   const part = fc.record({ x: fc.stringMatching(/^[a-z]{1,5}$/), content: tricky });
   const sizes = fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1, maxLength: 6 });
   await fc.assert(
-    fc.asyncProperty(fc.array(part, { maxLength: 4 }), sizes, async (parts, cut) => {
+    fc.property(fc.array(part, { maxLength: 4 }), sizes, async (parts, cut) => {
       expect(await read(encode(parts), cut)).toEqual(parts);
     }),
     { seed: 1, numRuns: 200 },

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { IgnoreRules } from "./ignore-rules.ts";
 
@@ -17,7 +17,7 @@ test("rules ignore the same files as in git", async () => {
       fc.constantFrom("", "", "", "/", "/ ", " /", "\\ /", " ", "\\ ", "\r", "\\"),
     )
     .map(([start, names, end]) => `${start}${names.join("/")}${end}\n`);
-  const texts = fc.sample(fc.array(line, { minLength: 1, maxLength: 5 }), { seed: 1, numRuns: process.env["FULL"] ? 3000 : 200 });
+  const texts = await fc.sample(fc.array(line, { minLength: 1, maxLength: 5 }), { seed: 1, numRuns: process.env["FULL"] ? 3000 : 200 });
   const cwd = mkdtempSync(join(tmpdir(), "ignore-"));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   const git = (args: string[], input = "") =>

@@ -4,7 +4,7 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setImmediate } from "node:timers/promises";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
@@ -53,9 +53,9 @@ test.each(["..", "../a", "a/..", "a/../b", "a/../../b", "./..", "/", "/a", "//a"
   },
 );
 
-test("for any input, normalizePath throws, or its result is normalized", () => {
+test("for any input, normalizePath throws, or its result is normalized", async () => {
   const part = fc.oneof(fc.constantFrom("", ".", "..", "...", "a", "\0", "\\", " ", "é", "💡"), fc.string({ maxLength: 5 }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(part, { maxLength: 6 }), (parts) => {
       const given = parts.join("/");
       let path: string;

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { chmod, lstat, mkdir, open, readdir, readFile, rename, symlink, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { currentSample } from "../../../scripts/test/sample.ts";
@@ -112,8 +112,8 @@ test.each([
   expect(Buffer.from(contents.content, contents.encoding)).toEqual(bytes);
 });
 
-test("any content is sent unchanged in either encoding", () => {
-  fc.assert(
+test("any content is sent unchanged in either encoding", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (array) => {
       const bytes = Buffer.from(array);
       const { content, encoding, size } = fileContents("a", bytes);

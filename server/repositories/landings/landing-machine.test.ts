@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { LandingEvent } from "./landing-events.ts";
 import { advance, beginLanding } from "./landing-machine.ts";
@@ -83,7 +83,7 @@ function run(landing: StoredLanding, ...events: (LandingEvent | StoredLanding["p
   return current;
 }
 
-test("in any order of events, only tested work is merged, stopped work is not, and a landing can still end", () => {
+test("in any order of events, only tested work is merged, stopped work is not, and a landing can still end", async () => {
   const starts = [
     begin(),
     begin("remote", { maxCost: "1" }),
@@ -133,7 +133,7 @@ test("in any order of events, only tested work is merged, stopped work is not, a
     for (let count = 0; count < 15; count++) landing = advance(landing, success(landing), now);
     expect(isStopped ? hasEnded(landing.phase) : ["landed", "ready"].includes(landing.phase)).toBe(true);
   });
-  fc.assert(property, { numRuns: 1000 });
+  await fc.assert(property, { numRuns: 1000 });
   expect([...reached]).toEqual(expect.arrayContaining(["landed", "ready", "stopped", "stopping", "limit", "changed", "repair_failed"]));
 });
 

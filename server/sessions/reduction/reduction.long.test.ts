@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { backupOf, restored } from "../../app/commands/backup/testing/backup-commands.ts";
@@ -26,7 +26,7 @@ const STEPS = [
 
 test("any workspace is the same after it was reduced and restored", async () => {
   const step = fc.tuple(fc.constantFrom(...STEPS), fc.constantFrom(...PATHS)).map(([line, path]) => `(${line.split("@").join(path)}) || :`);
-  const isSame = fc.asyncProperty(fc.array(step, { minLength: 6, maxLength: 14 }), async (steps) => {
+  const isSame = fc.property(fc.array(step, { minLength: 6, maxLength: 14 }), async (steps) => {
     const { sh, reduce, restore } = await checkpointed(`${steps.join("\n")}\necho last > last`);
     const before = sh(STATE);
     await reduce();

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { useSample } from "../../../scripts/test/sample.ts";
 import { filesOf, GitWork, gitStateOf, sh } from "./testing/git-work.ts";
@@ -66,7 +66,7 @@ function stateOf(workspace: string) {
 test("after random git operations, a fork and a rewind reproduce the state, and the preview names the files", {
   timeout: 3_600_000,
 }, async () => {
-  const property = fc.asyncProperty(turns, async (scripts) => {
+  const property = fc.property(turns, async (scripts) => {
     const session = await GitWork.begin();
     const { workspace } = session;
     const done = [];

@@ -1,6 +1,6 @@
 import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
@@ -195,7 +195,7 @@ test("whatever turns did to files, rewinding them leaves the files as they were"
   const { client, sessionId, workspace, play } = await stage();
   await play("begin", { kept: "" });
   await fc.assert(
-    fc.asyncProperty(fc.array(files, { minLength: 1, maxLength: 4 }), fc.nat(), async (turns, choice) => {
+    fc.property(fc.array(files, { minLength: 1, maxLength: 4 }), fc.nat(), async (turns, choice) => {
       const states: [turnId: string, before: Record<string, string>][] = [];
       for (const [index, changes] of turns.entries()) {
         const before = await filesIn(workspace);

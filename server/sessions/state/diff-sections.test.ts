@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { useSample } from "../../../scripts/test/sample.ts";
 import { shortenDiff } from "./diff-sections.ts";
@@ -56,10 +56,10 @@ test("a change that is too large says so in both texts, and leaves room for a sm
   expect(newText).toMatch(/characters of the new text are not shown.+\nnew\n$/s);
 });
 
-test("texts that differ still differ, fit, and have whole characters", () => {
+test("texts that differ still differ, fit, and have whole characters", async () => {
   const piece = fc.tuple(fc.constantFrom("a", "b\n", "👋", "👍", "some line\n"), fc.nat(3000)).map(([text, times]) => text.repeat(times));
   const parts = fc.array(fc.tuple(piece, fc.option(piece, { freq: 2 })), { maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(parts, (pairs) => {
       const [before, after] = [pairs.map(([one]) => one).join(""), pairs.map(([one, other]) => other ?? one).join("")];
       const { oldText, newText } = shorten(before, after, 4000);

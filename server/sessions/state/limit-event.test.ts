@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
@@ -91,7 +91,7 @@ test("an input too deeply nested for JSON.stringify is truncated", () => {
   expectFits(limitEvent(result(deep)));
 });
 
-test("for any value, the event fits the limit and stays valid", () => {
+test("for any value, the event fits the limit and stays valid", async () => {
   const long = fc
     .tuple(fc.string({ maxLength: 20 }), fc.integer({ min: 1, max: 120_000 }))
     .map(([text, times]) => text.repeat(times).slice(0, 3_000_000));
@@ -101,7 +101,7 @@ test("for any value, the event fits the limit and stays valid", () => {
     fc.dictionary(fc.string({ maxLength: 10 }), long, { maxKeys: 4 }),
     fc.jsonValue(),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(values, (output) => expectFits(limitEvent(result(output)))),
     sample.runs(15, 60),
   );

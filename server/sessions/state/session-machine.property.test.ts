@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { DurableEventBody } from "../../../generated/gateway/serializers.ts";
 import { LIVE_SESSION_STATUS } from "../../../generated/gateway/state-machines.ts";
@@ -76,9 +76,9 @@ const inputs: fc.Arbitrary<Input> = fc.oneof(
   fc.constantFrom("a", "b").map((name): Input => ({ kind: "commands", commands: [{ name, description: "" }] })),
 );
 
-test("for every prefix of a log, recovering and forking it end all unfinished steps", () => {
+test("for every prefix of a log, recovering and forking it end all unfinished steps", async () => {
   const script = fc.array(fc.oneof({ weight: 1, arbitrary: fc.constant(null) }, { weight: 6, arbitrary: inputs }), { maxLength: 60 });
-  fc.assert(
+  await fc.assert(
     fc.property(script, fc.nat(), (steps, place) => {
       let number = 0;
       const all = play(steps.map((input) => input ?? accepted(`t${++number}`, number))).events;
@@ -91,14 +91,14 @@ test("for every prefix of a log, recovering and forking it end all unfinished st
   );
 });
 
-test("for any sequence of inputs, the status changes as the spec allows, and turns start and end exactly once without overlapping", () => {
+test("for any sequence of inputs, the status changes as the spec allows, and turns start and end exactly once without overlapping", async () => {
   const script = fc.array(
     fc.oneof({ weight: 1, arbitrary: fc.boolean().map((interrupts) => ({ interrupts })) }, { weight: 4, arbitrary: inputs }),
     {
       maxLength: 80,
     },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(script, fc.constantFrom("archived" as const, "deleted" as const, "shutdown" as const), (steps, reason) => {
       let number = 0;
       const fed = steps.map((input): Input => {

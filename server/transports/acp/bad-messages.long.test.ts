@@ -295,7 +295,7 @@ test("whatever bytes come, the gateway keeps answering", async () => {
       .map((message) => JSON.stringify(message) ?? "null"),
   );
   await fc.assert(
-    fc.asyncProperty(anything, async (text) => {
+    fc.property(anything, async (text) => {
       client.send(text);
       await client.result("session/list");
     }),

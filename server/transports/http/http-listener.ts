@@ -4,7 +4,7 @@ import type { Health } from "../../../generated/gateway/types.ts";
 import { keepPacketOrigin } from "./connection-origins.ts";
 import { IdleConnections } from "./idle-connections.ts";
 import { isKnownHost } from "./known-host.ts";
-import { createServer, GatewayRequest } from "./node-http.ts";
+import { createServer, offersWebSocket } from "./node-http.ts";
 import { type Probe, readProbe } from "./probe.ts";
 
 /** Idle time after which a connection is closed, in ms. */
@@ -61,7 +61,7 @@ export class HttpListener {
     this.server = createServer({
       keepAliveTimeout: KEEP_ALIVE_MS,
       requestTimeout: REQUEST_MS,
-      IncomingMessage: GatewayRequest,
+      shouldUpgradeCallback: (request) => offersWebSocket(request) && this.server.listenerCount("upgrade") > 0,
     });
     const [accept] = this.server.listeners("connection");
     this.#toHttp = (socket) => accept?.call(this.server, socket);

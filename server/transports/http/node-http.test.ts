@@ -2,14 +2,13 @@ import { once } from "node:events";
 import { type AddressInfo, connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { expect, onTestFinished, test } from "vitest";
-import { createServer, GatewayRequest } from "./node-http.ts";
+import { createServer, offersWebSocket } from "./node-http.ts";
 
 test.each([
   ["h2c", "request"],
   ["WebSocket", "upgrade"],
-])("an offer of %s is handled as %s, also by the oldest supported Node", async (protocol, expected) => {
-  // Node 22.13 has no option for it.
-  const server = createServer({ IncomingMessage: GatewayRequest }, (_request, response) => response.end("request"));
+])("an offer of %s is handled as %s", async (protocol, expected) => {
+  const server = createServer({ shouldUpgradeCallback: offersWebSocket }, (_request, response) => response.end("request"));
   server.on("upgrade", (_request, socket) => socket.end("upgrade"));
   onTestFinished(() => void server.close());
   await once(server.listen(0, "127.0.0.1"), "listening");

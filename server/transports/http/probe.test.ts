@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { readProbe } from "./probe.ts";
 
@@ -40,8 +40,8 @@ test.each([
   expect(read(...lines)).toBeNull();
 });
 
-test("no bytes at all make it throw", () => {
-  fc.assert(
+test("no bytes at all make it throw", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 1100 }), (bytes) => [null, "keep-alive", "close"].includes(readProbe(Buffer.from(bytes)))),
   );
 });

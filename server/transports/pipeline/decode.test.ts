@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { SMALL_JSON } from "../../core/util/sliced-json.ts";
@@ -85,9 +85,9 @@ test("the field that breaks a rule is named by a JSON Pointer", () => {
   expect(missing).toMatchObject({ rejection: { data: { details: [{ path: "/text", message: "is required" }] } } });
 });
 
-test("no bytes at all make decoding throw", () => {
+test("no bytes at all make decoding throw", async () => {
   const almost = fc.jsonValue().map((value) => bytes({ type: "run_turn", sessionId: SESSION, text: value }));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.oneof(fc.uint8Array({ maxLength: 400 }).map(Buffer.from), fc.json().map(bytes), almost),
       fc.boolean(),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { MessageRate } from "./message-rate.ts";
@@ -26,8 +26,8 @@ test("messages that were rejected do not count", () => {
   expect(window.admit(messageWindow).kind).toBe("admitted");
 });
 
-test("in no window are more messages admitted than the limit says", () => {
-  fc.assert(
+test("in no window are more messages admitted than the limit says", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat({ max: 1000 }), { minLength: 1, maxLength: 400 }), (gaps) => {
       const window = new MessageRate();
       const admitted: number[] = [];

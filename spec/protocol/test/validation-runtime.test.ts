@@ -6,8 +6,8 @@ const anyText = fc
   .array(fc.oneof(fc.integer({ min: 0xd7f0, max: 0xe010 }), fc.nat({ max: 0xffff })))
   .map((units) => String.fromCharCode(...units));
 
-test("a text is as long as its code points are many, halves of surrogate pairs included", () => {
-  fc.assert(
+test("a text is as long as its code points are many, halves of surrogate pairs included", async () => {
+  await fc.assert(
     fc.property(anyText, (text) => {
       expect(codePoints(text)).toBe([...text].length);
     }),
@@ -30,8 +30,8 @@ test.each([
   expect(codePoints(text)).toBe(length);
 });
 
-test("the size of a value is that of its JSON in UTF-8", () => {
-  fc.assert(
+test("the size of a value is that of its JSON in UTF-8", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       expect(jsonBytes(value)).toBe(Buffer.byteLength(JSON.stringify(value)));
     }),
@@ -46,8 +46,8 @@ test.each([
   expect(jsonBytes(value)).toBe(Buffer.byteLength(JSON.stringify(value)));
 });
 
-test("the size of a text is that of its UTF-8, with three bytes for half of a surrogate pair", () => {
-  fc.assert(
+test("the size of a text is that of its UTF-8, with three bytes for half of a surrogate pair", async () => {
+  await fc.assert(
     fc.property(anyText, fc.integer({ min: 1, max: 60 }), (text, count) => {
       expect(utf8Bytes(text.repeat(count))).toBe(Buffer.byteLength(text.repeat(count)));
       expect(jsonBytes(text.repeat(count))).toBe(Buffer.byteLength(JSON.stringify(text.repeat(count))));
@@ -79,8 +79,8 @@ test.each([".5", "5.", "1.5.2"])("%s is no number", (text) => {
   expect(isNumeral(text, "number")).toBe(false);
 });
 
-test("a whole number in its plain form is read without loss", () => {
-  fc.assert(
+test("a whole number in its plain form is read without loss", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: -999_999_999_999_999, max: 999_999_999_999_999 }), (value) => {
       expect(isNumeral(String(value), "integer")).toBe(true);
       expect(Number(String(value))).toBe(value);

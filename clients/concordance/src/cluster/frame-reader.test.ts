@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ERROR_CODES } from "../generated/error-codes.ts";
 import type { ErrorCode } from "../generated/types.ts";
@@ -37,7 +37,7 @@ test.each([
   '{"method":"x"}',
 ])("%s is no frame", (text) => expect(readFrame(text)).toBeNull());
 
-test("no text makes the reader throw", () => {
+test("no text makes the reader throw", async () => {
   const anything = fc.oneof(
     fc.string(),
     fc.json(),
@@ -46,7 +46,7 @@ test("no text makes the reader throw", () => {
       { requiredKeys: [] },
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(anything, (value) => {
       const text =
         typeof value === "string" ? value : (JSON.stringify(value, (_key, member) => (typeof member === "bigint" ? 0 : member)) ?? "");

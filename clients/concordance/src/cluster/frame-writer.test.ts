@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import type { AddressInfo, Socket } from "node:net";
 import { connect, createServer } from "node:net";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { WebSocket, WebSocketServer } from "ws";
 import { FrameWriter, frames } from "./frame-writer.ts";
@@ -47,7 +47,7 @@ test("texts of every length and alphabet arrive as they are, also between frames
   }
   expect(await received(sent.length)).toEqual(sent);
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.string({ unit: "binary", maxLength: 200 }), { minLength: 1, maxLength: 20 }), async (texts) => {
+    fc.property(fc.array(fc.string({ unit: "binary", maxLength: 200 }), { minLength: 1, maxLength: 20 }), async (texts) => {
       for (const text of texts) writer.send(text);
       // An unpaired surrogate is replaced, as it has no UTF-8 form.
       expect(await received(texts.length)).toEqual(texts.map((text) => text.toWellFormed()));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { useSample } from "../../../../scripts/test/sample.ts";
 import { CompactedError } from "../cluster/errors.ts";
@@ -74,7 +74,7 @@ test("wherever connections break, a watcher gets every change once and in order"
     { weight: 1, arbitrary: fc.constant("wait" as const) },
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 5, maxLength: 25 }), async (steps) => {
+    fc.property(fc.array(step, { minLength: 5, maxLength: 25 }), async (steps) => {
       const cluster = await ScriptedCluster.start(2);
       const client = testClient(cluster.addresses);
       const watch = client.watch("a", { since: 0 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { cronOf, readCron, type SimpleSchedule, WEEKDAYS } from "./simple-schedule.ts";
 
@@ -12,8 +12,8 @@ const SCHEDULE: fc.Arbitrary<SimpleSchedule> = fc.oneof(
   fc.record({ every: fc.constant("month" as const), day: fc.integer({ min: 1, max: 31 }), time: TIME }),
 );
 
-test("a schedule is the same after it was written as a cron pattern", () => {
-  fc.assert(
+test("a schedule is the same after it was written as a cron pattern", async () => {
+  await fc.assert(
     fc.property(SCHEDULE, (schedule) => {
       expect(readCron(cronOf(schedule))).toEqual(schedule);
     }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { diffOf } from "./diff-parts.ts";
 
@@ -15,9 +15,9 @@ test("far lines are hidden, near ones are shown, and lines have the numbers of t
   expect(parts[1]?.lines[4]).toEqual({ kind: "added", text: "changed", number: 10 });
 });
 
-test("the lines of a diff make up both texts", () => {
+test("the lines of a diff make up both texts", async () => {
   const text = fc.array(fc.constantFrom("a", "b", "c", ""), { maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (before, after) => {
       const lines = diffOf(`${before.join("\n")}\n`, `${after.join("\n")}\n`).parts.flatMap((part) => part.lines);
       const of = (kind: string) => lines.filter((line) => line.kind !== kind).map((line) => line.text);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { merge } from "./merge.ts";
 
@@ -8,13 +8,13 @@ test("separate changes are combined, equal ones appear once, and overlapping one
   expect(merge("a\nb\nc", "a\nB\nc", "a\nc")).toEqual({ text: "a\n<<<<<<< yours\nB\n=======\n>>>>>>> workspace\nc", conflicts: 1 });
 });
 
-test("a merge has every line that either side has written, in its order", () => {
+test("a merge has every line that either side has written, in its order", async () => {
   const base = ["0", "1", "2", "3", "4", "5"];
   const side = (name: string) =>
     fc
       .array(fc.nat(4), { minLength: base.length, maxLength: base.length })
       .map((kinds) => base.flatMap((line, at) => [[], [name + line], [line, name + line]][kinds[at] ?? 0] ?? [line]));
-  fc.assert(
+  await fc.assert(
     fc.property(side("m"), side("t"), (mine, theirs) => {
       const [original = "", own = "", other = ""] = [base, mine, theirs].map((lines) => lines.join("\n"));
       const merged = merge(original, own, other).text.split("\n");

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeText, encodeText, type TextFile } from "./text-file.ts";
 
@@ -9,9 +9,9 @@ function edited(original: string, edit: (text: string) => string): string {
   return Buffer.from(encodeText(file, edit(file.text))).toString();
 }
 
-test("a file that is not edited keeps its bytes, whatever its encoding and line endings", () => {
+test("a file that is not edited keeps its bytes, whatever its encoding and line endings", async () => {
   const texts = fc.array(fc.constantFrom("a", "ü", "😀", "\n", "\r\n", "\r", "\ufeff", "\u2028")).map((parts) => parts.join(""));
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (text) => {
       const utf16 = () => Buffer.from(`\ufeff${text}`, "utf16le");
       for (const bytes of [Buffer.from(text), Buffer.from(`\ufeff${text}`), utf16(), utf16().swap16()]) {

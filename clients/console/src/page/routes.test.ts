@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { PAGES, pathOf, readPath } from "./routes.ts";
 
@@ -41,9 +41,9 @@ test("each address of each page leads to it, and back", () => {
   }
 });
 
-test("every file has an address that leads back to it", () => {
+test("every file has an address that leads back to it", async () => {
   const segment = fc.string({ minLength: 1, unit: "grapheme" }).filter((name) => !name.includes("/") && name !== "." && name !== "..");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(segment, { minLength: 1, maxLength: 4 }), (segments) => {
       const route = { page: "file", sessionId: ID, path: segments.join("/") } as const;
       expect(readPath(pathOf(route))).toEqual(route);

@@ -1,9 +1,9 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { readValue, writtenValue } from "./setting-value.ts";
 
-test("a value that is typed as it is shown stays the same", () => {
-  fc.assert(
+test("a value that is typed as it is shown stays the same", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       expect(JSON.stringify(readValue(writtenValue(value)))).toBe(JSON.stringify(value));
     }),

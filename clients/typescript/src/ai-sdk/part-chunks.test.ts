@@ -1,5 +1,5 @@
 import { readUIMessageStream, type UIMessageChunk } from "ai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { ChatPart } from "../chat/chat-message.ts";
 import { turnParts } from "../chat/view-messages.ts";
@@ -20,7 +20,7 @@ async function read(chunks: readonly UIMessageChunk[]): Promise<unknown> {
 }
 
 test("the AI SDK builds the same parts from the chunks of a turn as the history has, however the events are batched", async () => {
-  const property = fc.asyncProperty(randomLog, fc.integer({ min: 1, max: 4 }), async (log, size) => {
+  const property = fc.property(randomLog, fc.integer({ min: 1, max: 4 }), async (log, size) => {
     const events = log.filter((event) => "turnId" in event && event.turnId === "turn-0");
     const chunks: UIMessageChunk[] = [];
     let view = EMPTY_VIEW;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { useSample } from "../../../../scripts/test/sample.ts";
 import {
@@ -171,7 +171,7 @@ const faults = fc.array(
 
 test("whatever happens to connections, no event is lost or repeated, and no turn runs twice", async () => {
   await fc.assert(
-    fc.asyncProperty(faults, fc.integer({ min: 1, max: 5 }), async (connectionFaults, turns) => {
+    fc.property(faults, fc.integer({ min: 1, max: 5 }), async (connectionFaults, turns) => {
       const scripted = await ScriptedGateway.start();
       const gateway = new FaultyGateway(connectionFaults);
       void gateway.serve(scripted);

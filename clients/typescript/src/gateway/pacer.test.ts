@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../generated/limits.ts";
 import { Pacer } from "./pacer.ts";
@@ -19,8 +19,8 @@ test("a message leaves when the wait that was asked for is over, and not before"
   expect(pacer.admit(wait)).toBe(0);
 });
 
-test("no window holds more messages than the gateway takes, whenever they are sent", () => {
-  fc.assert(
+test("no window holds more messages than the gateway takes, whenever they are sent", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 600 }), { maxLength: 400 }), (gaps) => {
       const pacer = new Pacer();
       const sent: number[] = [];

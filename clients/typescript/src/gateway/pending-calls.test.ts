@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeEach, expect, test, vi } from "vitest";
 import type { Fields, MessageType } from "../generated/calls.ts";
 import type { ServerEvent } from "../generated/events.ts";
@@ -27,7 +27,7 @@ const pong = (ref: string): ServerEvent => ({ type: "pong", ts: 1, ref });
 
 test("each answer finds its message, in whatever order the answers come", async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.integer({ min: 1, max: 50 }).chain((count) => fc.shuffledSubarray([...Array(count).keys()], { minLength: count })),
       async (order) => {
         const { pending, sent, connect } = calls();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type SseMessage, SseParser } from "./sse-parser.ts";
 
@@ -22,10 +22,10 @@ test.each<[string, string, SseMessage[]]>([
   expect(new SseParser().push(text)).toEqual(messages);
 });
 
-test("wherever a stream is cut and however its lines end, the same events come out", () => {
+test("wherever a stream is cut and however its lines end, the same events come out", async () => {
   const line = fc.string().map((text) => text.replaceAll(/[\r\n]/g, " "));
   const events = fc.array(fc.record({ event: line.filter((name) => name.trim() !== ""), data: fc.array(line, { minLength: 1 }) }));
-  fc.assert(
+  await fc.assert(
     fc.property(events, fc.constantFrom("\n", "\r", "\r\n"), fc.array(fc.nat(20)), (sent, ending, sizes) => {
       const lines = sent.flatMap(({ event, data }) => [`event: ${event}`, ...data.map((part) => `data: ${part}`), ""]);
       // Only the next character shows that a carriage return was a complete line break.

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { EventQueue } from "./event-queue.ts";
 
@@ -10,7 +10,7 @@ async function readAll<Item>(queue: AsyncIterable<Item>): Promise<Item[]> {
 
 test("a loop sees everything once and in order, however pushing and reading alternate", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.boolean(), { maxLength: 3000, size: "max" }), async (steps) => {
+    fc.property(fc.array(fc.boolean(), { maxLength: 3000, size: "max" }), async (steps) => {
       const queue = new EventQueue<number>(() => undefined);
       const seen: number[] = [];
       const reads: Promise<unknown>[] = [];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { CLOSE_CODES, RECONNECT } from "../../../../generated/gateway/close-codes.ts";
 import { RECONNECT as OWN_RECONNECT } from "../generated/close-codes.ts";
@@ -35,8 +35,8 @@ test("attempts come at intervals that double up to the longest", () => {
   expect([0, 1, 2, 3, 4, 5000].map((attempt) => backoff(attempt, limits, 1))).toEqual([100, 200, 400, 800, 1000, 1000]);
 });
 
-test("chance takes off half of a delay at the most", () => {
-  fc.assert(
+test("chance takes off half of a delay at the most", async () => {
+  await fc.assert(
     fc.property(fc.nat(60), fc.double({ min: 0, max: 1, noNaN: true }), (attempt, random) => {
       const delay = backoff(attempt, limits, random);
       expect(delay).toBeGreaterThanOrEqual(backoff(attempt, limits, 1) / 2);

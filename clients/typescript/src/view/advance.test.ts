@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { DurableEvent } from "../generated/types.ts";
 import { advance, keepLatest, prepend } from "./advance.ts";
@@ -21,8 +21,8 @@ function frozen<T>(value: T): T {
   return Object.freeze(value);
 }
 
-test("any way of cutting a log into batches gives the same view, and changes no earlier one", () => {
-  fc.assert(
+test("any way of cutting a log into batches gives the same view, and changes no earlier one", async () => {
+  await fc.assert(
     fc.property(fc.oneof(randomLog, rewoundLog), cuts, (log, positions) => {
       const view = cutAt(log, positions).reduce((before, events) => advance(frozen(before), frozen(events)), EMPTY_VIEW);
       expect(view).toEqual(advance(EMPTY_VIEW, log));
@@ -31,8 +31,8 @@ test("any way of cutting a log into batches gives the same view, and changes no 
   );
 });
 
-test("earlier events that are put in front, in any pages, give the view of the whole log", () => {
-  fc.assert(
+test("earlier events that are put in front, in any pages, give the view of the whole log", async () => {
+  await fc.assert(
     fc.property(fc.oneof(randomLog, rewoundLog), cuts, (log, positions) => {
       const pages = cutAt(log, positions);
       const view = pages.reduceRight<SessionView>(
@@ -45,8 +45,8 @@ test("earlier events that are put in front, in any pages, give the view of the w
   );
 });
 
-test("turns that were dropped come back with their events", () => {
-  fc.assert(
+test("turns that were dropped come back with their events", async () => {
+  await fc.assert(
     fc.property(randomLog, fc.integer({ min: 1, max: 60 }), (log, count) => {
       const view = frozen(advance(EMPTY_VIEW, log));
       const kept = keepLatest(view, count);
@@ -58,8 +58,8 @@ test("turns that were dropped come back with their events", () => {
   );
 });
 
-test("two views that continue the same one do not disturb each other", () => {
-  fc.assert(
+test("two views that continue the same one do not disturb each other", async () => {
+  await fc.assert(
     fc.property(randomLog, randomLog, fc.nat(100), (log, other, position) => {
       const start = position % log.length;
       const common = advance(EMPTY_VIEW, log.slice(0, start));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { classifyLine } from "./rpc-message.ts";
 
@@ -24,8 +24,8 @@ test.each([
   expect(classifyLine(line).kind).toBe(kind);
 });
 
-test("any line is told what it is, and none breaks anything", () => {
-  fc.assert(fc.property(fc.oneof(fc.string(), fc.json()), (line) => void classifyLine(line)));
+test("any line is told what it is, and none breaks anything", async () => {
+  await fc.assert(fc.property(fc.oneof(fc.string(), fc.json()), (line) => void classifyLine(line)));
 });
 
 test("a line nested deeper than a stack is told what it is", () => {

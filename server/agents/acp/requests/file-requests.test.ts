@@ -1,6 +1,6 @@
 import { mkdir, readFile, realpath, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { SecretValues } from "../../../core/security/secret-values.ts";
@@ -39,7 +39,7 @@ test("a file read in pieces of any size is the whole file", async () => {
   const { root } = await workspace();
   const path = join(root, "f");
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.stringMatching(/^[a-z]{0,3}$/)), fc.integer({ min: 1, max: 5 }), async (lines, size) => {
+    fc.property(fc.array(fc.stringMatching(/^[a-z]{0,3}$/)), fc.integer({ min: 1, max: 5 }), async (lines, size) => {
       const text = lines.join("\n");
       await writeFile(path, text);
       let read = "";

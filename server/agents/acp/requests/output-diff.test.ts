@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { OutputDiff } from "./output-diff.ts";
 
@@ -16,16 +16,16 @@ function toldOf(pieces: readonly string[], kept: number): string {
   return told;
 }
 
-test("an output that only grows is told once, whatever is in it and however often it is looked at", () => {
-  fc.assert(
+test("an output that only grows is told once, whatever is in it and however often it is looked at", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.string({ maxLength: 10 })), (pieces) => {
       expect(toldOf(pieces, Number.POSITIVE_INFINITY)).toBe(pieces.join(""));
     }),
   );
 });
 
-test("an output whose beginning is cut off is told once, as long as it does not repeat itself", () => {
-  fc.assert(
+test("an output whose beginning is cut off is told once, as long as it does not repeat itself", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(20), { maxLength: 30 }), (lengths) => {
       let unit = 0;
       const pieces = lengths.map((length) => Array.from({ length }, () => String.fromCharCode(0x4e00 + unit++)).join(""));
@@ -34,8 +34,8 @@ test("an output whose beginning is cut off is told once, as long as it does not 
   );
 });
 
-test("nothing is ever told twice, although less may be told of an output that repeats itself", () => {
-  fc.assert(
+test("nothing is ever told twice, although less may be told of an output that repeats itself", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.string({ unit: fc.constantFrom("a", "b"), maxLength: 5 })), fc.integer({ min: 5, max: 12 }), (pieces, kept) => {
       expect(toldOf(pieces, kept).length).toBeLessThanOrEqual(pieces.join("").length);
     }),

@@ -48,7 +48,7 @@ export class Authentication {
   #isExternal = false;
   /** Whether the agent has authenticated and has completed no prompt since. Authenticating again would then change nothing. */
   #isFresh = false;
-  /** Whether the agent was told to end its `signInCheck`. Its later reports do not describe its key. */
+  /** Whether the agent was asked to end its `signInCheck`. Its later reports do not describe its key. */
   #hasEndedChecks = false;
 
   constructor(options: AuthenticationOptions) {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { DurableEvent } from "../../../../generated/gateway/types.ts";
@@ -125,7 +125,7 @@ test("of a list that is too long as many are taken as there is room for, the fir
   );
 });
 
-test("no rubbish at all breaks the events", () => {
+test("no rubbish at all breaks the events", async () => {
   const scrap = fc.oneof(
     fc.jsonValue({ maxDepth: 2 }) as fc.Arbitrary<unknown>,
     fc.string({ maxLength: 300 }),
@@ -147,7 +147,7 @@ test("no rubbish at all breaks the events", () => {
     { requiredKeys: [] },
   );
   const list = fc.oneof(scrap, fc.array(fc.oneof(item, scrap), { maxLength: 5 }));
-  fc.assert(fc.property(fc.oneof(scrap, fc.record({ currentModeId: scrap, availableModes: list })), list, list, expectFits), {
+  await fc.assert(fc.property(fc.oneof(scrap, fc.record({ currentModeId: scrap, availableModes: list })), list, list, expectFits), {
     numRuns: 500,
   });
 });

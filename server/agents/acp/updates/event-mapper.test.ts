@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { AgentEvent } from "../../runtime/agent-runtime.ts";
 import { eventChecker } from "../../testing/event-schema.ts";
@@ -346,8 +346,8 @@ const anyUpdate = fc.oneof(
   anyJson,
 );
 
-test("whatever an agent sends, each tool call has one start, at most one call after it, and one end after both", () => {
-  fc.assert(
+test("whatever an agent sends, each tool call has one start, at most one call after it, and one end after both", async () => {
+  await fc.assert(
     fc.property(fc.array(anyUpdate, { maxLength: 30 }), (updates) => {
       const { mapper, output } = mapping();
       for (const update of updates) mapper.update(update);
@@ -359,8 +359,8 @@ test("whatever an agent sends, each tool call has one start, at most one call af
   );
 });
 
-test("whatever an agent sends, every event is one that the spec allows", () => {
-  fc.assert(
+test("whatever an agent sends, every event is one that the spec allows", async () => {
+  await fc.assert(
     fc.property(fc.array(anyUpdate, { maxLength: 20 }), (updates) => {
       const { mapper, output } = mapping();
       for (const update of updates) mapper.update(update);

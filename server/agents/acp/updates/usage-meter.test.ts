@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { fromScaled } from "../../../core/util/money.ts";
 import { decimalAmount, UsageMeter } from "./usage-meter.ts";
@@ -129,13 +129,13 @@ test.each([
   expect(decimalAmount(amount)).toBe(decimal);
 });
 
-test("a sum of whole millionths comes out exactly, and always as the spec writes decimals", () => {
-  fc.assert(
+test("a sum of whole millionths comes out exactly, and always as the spec writes decimals", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 10 ** 12 }), (millionths) => {
       expect(decimalAmount(millionths / 1e6)).toBe(fromScaled(BigInt(millionths), 6));
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.double({ min: 0, max: 1e11, noNaN: true }), (amount) => {
       expect(decimalAmount(amount)).toMatch(/^\d{1,18}(\.\d{1,18})?$/);
     }),

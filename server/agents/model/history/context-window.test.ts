@@ -1,5 +1,5 @@
 import type { ModelMessage } from "ai";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { testContext } from "../../acp/testing/start-test-agent.ts";
 import { AgentState } from "../agent-state.ts";
@@ -94,13 +94,13 @@ test("without a summary, the start of the conversation is left out", async () =>
   expect(notices).toEqual([expect.stringContaining("wrote no summary")]);
 });
 
-test("any split leaves each result with its call", () => {
+test("any split leaves each result with its call", async () => {
   const part = fc.oneof(
     fc.string().map((text) => [user(text)]),
     fc.string().map((text) => [said(text)]),
     fc.tuple(fc.uuid(), fc.string()).map(([id, result]) => step(id, result)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(part), fc.nat(500), (parts, units) => {
       const messages = parts.flat();
       const { older, latest } = splitConversation(messages, units);

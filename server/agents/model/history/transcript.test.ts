@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { ConversationEvent } from "../../runtime/agent-runtime.ts";
 import { filePart } from "../model-messages.ts";
@@ -46,8 +46,8 @@ const EVENT: fc.Arbitrary<Body> = fc.oneof(
   fc.record({ type: fc.constantFrom("turn_complete" as const, "turn_stopped" as const, "turn_error" as const) }),
 );
 
-test("any part of any log is a conversation that endpoints accept", () => {
-  fc.assert(
+test("any part of any log is a conversation that endpoints accept", async () => {
+  await fc.assert(
     fc.property(fc.array(EVENT, { maxLength: 30 }), (events) => check(write(events))),
     { seed: 16, numRuns: 2_000 },
   );

@@ -3,7 +3,7 @@ import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import type { McpServer } from "@agentclientprotocol/sdk";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { answerMcp, type McpMessage } from "../testing/mcp-answers.ts";
 import { testTools } from "../testing/test-tools.ts";
@@ -131,14 +131,14 @@ test("a call ends with the turn, and the server with the agent", async () => {
   expect((await call("local_picture", {})).text).toContain("has ended");
 });
 
-test("any names give unique names that endpoints accept", () => {
+test("any names give unique names that endpoints accept", async () => {
   expect(
     toolNames([
       ["my server", "read.file"],
       ["my server", "read file"],
     ]),
   ).toEqual(["my_server_read_file", "my_server_read_file_2"]);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.constantFrom("a", "a b", "x".repeat(70)), fc.constantFrom("", "t", "é", "y".repeat(70)))), (tools) => {
       const names = toolNames(tools);
       expect(new Set(names).size).toBe(tools.length);

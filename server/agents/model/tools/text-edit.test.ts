@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { replaceOnce, textChange } from "./text-edit.ts";
 
@@ -22,8 +22,8 @@ test.each([
 
 const anyText = fc.array(fc.constantFrom("a", "b", "é", "😀", " ", "\n", "\r\n"), { maxLength: 30 }).map((parts) => parts.join(""));
 
-test("an edit changes nothing but the text that it replaces", () => {
-  fc.assert(
+test("an edit changes nothing but the text that it replaces", async () => {
+  await fc.assert(
     fc.property(anyText, anyText, anyText, (before, after, newText) => {
       const result = replaceOnce(`${before}<old>${after}`, "<old>", newText);
       if (result.kind !== "edited") throw new Error("not edited");
@@ -33,8 +33,8 @@ test("an edit changes nothing but the text that it replaces", () => {
   );
 });
 
-test("the shown change, put into the old text, gives the new text", () => {
-  fc.assert(
+test("the shown change, put into the old text, gives the new text", async () => {
+  await fc.assert(
     fc.property(anyText, anyText, (oldText, newText) => {
       const change = textChange(oldText, newText);
       expect(oldText.includes(change.oldText ?? "") && newText.includes(change.newText)).toBe(true);

@@ -14,7 +14,8 @@ const KILLED = { exitCode: null, signal: "SIGKILL" };
 /** Connects to a runner that answers requests by their name, and ignores all others. */
 function connectTo(handlers: Readonly<Record<string, Handler>>, replyMs = 300_000) {
   const [stdin, stdout] = [new PassThrough(), new PassThrough()];
-  const pipes = Duplex.from({ readable: stdin, writable: stdout }).on("error", () => undefined);
+  // The types of Node.js know only pairs of web streams.
+  const pipes = Duplex.from({ readable: stdin, writable: stdout } as never).on("error", () => undefined);
   const session = performServerHandshake(pipes).on("error", () => undefined);
   session.on("stream", (stream, headers) => {
     stream.on("error", () => undefined).resume();

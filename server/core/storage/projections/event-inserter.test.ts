@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import Database from "better-sqlite3";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { SESSION_MIGRATIONS } from "../schema/schema.ts";
 import { migrateTemporarily, openInMemory } from "../sqlite/database-files.ts";
@@ -22,7 +22,7 @@ function insert(database: OpenDatabase, texts: readonly string[], firstSeq = 1):
   return database.statement("SELECT json FROM events ORDER BY seq").pluck().all();
 }
 
-test("any event is read back byte for byte", () => {
+test("any event is read back byte for byte", async () => {
   const fields = fc.record(
     {
       ts: fc.oneof(fc.maxSafeInteger(), fc.double(), fc.constantFrom(0, 1.5)),
@@ -31,7 +31,7 @@ test("any event is read back byte for byte", () => {
     },
     { requiredKeys: [] },
   );
-  const unusual = [{ type: "other" }, { sessionId: "other" }, { seq: 99 }, ...fc.sample(fields, { seed: 40, numRuns: 1000 })];
+  const unusual = [{ type: "other" }, { sessionId: "other" }, { seq: 99 }, ...(await fc.sample(fields, { seed: 40, numRuns: 1000 }))];
   const texts = unusual.map((changed, index) => piece(index + 1, changed));
   expect(insert(openInMemory(""), texts)).toEqual(texts);
 });

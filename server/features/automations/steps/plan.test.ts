@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { StepStatus } from "../../../../generated/gateway/types.ts";
 import { hasEnded, type Outcome, planRun, type StepOrder } from "./plan.ts";
@@ -53,9 +53,9 @@ function run({ steps, ends }: Workflow, next: (running: readonly string[]) => st
   }
 }
 
-test("each step starts once, after all that it waits for, and ends; the order of parallel steps changes nothing", () => {
-  fc.assert(
-    fc.property(WORKFLOW, fc.infiniteStream(fc.nat()), (workflow, choices) => {
+test("each step starts once, after all that it waits for, and ends; the order of parallel steps changes nothing", async () => {
+  await fc.assert(
+    fc.property(WORKFLOW, fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY }), (workflow, choices) => {
       const any = run(workflow, (running) => running[(choices.next().value ?? 0) % running.length] ?? "");
       const first = run(workflow, ([name = ""]) => name);
       expect(new Set(any.started).size).toBe(any.started.length);
@@ -67,8 +67,8 @@ test("each step starts once, after all that it waits for, and ends; the order of
   );
 });
 
-test("a step is skipped exactly if one that it waits for was not successful", () => {
-  fc.assert(
+test("a step is skipped exactly if one that it waits for was not successful", async () => {
+  await fc.assert(
     fc.property(WORKFLOW, (workflow) => {
       const { states } = run(workflow, ([name = ""]) => name);
       for (const { name, after } of workflow.steps) {

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { range, useSample } from "../../../../scripts/test/sample.ts";
@@ -111,10 +111,10 @@ test("a changed byte is reported or changes no content, wherever it is", async (
   }
 });
 
-test("a path without a defect stays in its folder", () => {
+test("a path without a defect stays in its folder", async () => {
   const paths = fc.array(fc.constantFrom("a", ".", "..", "/", "\\", "C:", "\0", " "), { maxLength: 8 }).map((parts) => parts.join(""));
   const stays = (path: string) => pathDefect(path) !== null || join("/folder", path) === `/folder/${path}`;
-  fc.assert(fc.property(paths, stays), sample.runs(500, 2000));
+  await fc.assert(fc.property(paths, stays), sample.runs(500, 2000));
   expect(pathDefect("a/..b/.c")).toBeNull();
 });
 

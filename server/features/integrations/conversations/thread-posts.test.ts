@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { DurableEvent } from "../../../../generated/gateway/types.ts";
 import { ThreadPosts } from "./thread-posts.ts";
@@ -90,7 +90,7 @@ test("a withdrawn turn and the work that an agent does by itself without text ar
   expect(posts.size).toBe(0);
 });
 
-test("the same events lead to the same posts, however they are divided", () => {
+test("the same events lead to the same posts, however they are divided", async () => {
   const piece = fc.constantFrom<object>(
     { type: "text_delta", text: "a" },
     { type: "tool_call_start", toolCallId: "c", toolName: "ls", title: "List" },
@@ -99,7 +99,7 @@ test("the same events lead to the same posts, however they are divided", () => {
     COMPLETE,
     STARTED,
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 30 }), (pieces) => {
       const events = log(STARTED, ...pieces);
       const before = new Map<string, unknown>();

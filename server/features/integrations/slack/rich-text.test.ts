@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { preformatted, type RichElement, richText } from "./rich-text.ts";
 
@@ -60,12 +60,12 @@ test("nothing that an agent writes becomes a mention, an unsafe link or an emoji
   expect(textOf([elements])).toContain("<!channel> <@U1> @here :smile:");
 });
 
-test("a long text is divided into messages that Slack accepts, without a loss", () => {
+test("a long text is divided into messages that Slack accepts, without a loss", async () => {
   const word = fc.constantFrom("word ", "\n", "ü", "😀", "longer-word-without-space", '"', "- ", "`");
   const long = fc
     .tuple(fc.array(word, { maxLength: 400 }), fc.integer({ min: 1, max: 40 }))
     .map(([words, times]) => words.join("").repeat(times));
-  fc.assert(
+  await fc.assert(
     fc.property(long, (text) => {
       const parts = preformatted(text);
       expect(textOf(parts)).toBe(text);

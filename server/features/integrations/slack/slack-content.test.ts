@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { messageContent } from "./slack-content.ts";
 import { addresseesOf } from "./slack-history.ts";
@@ -54,10 +54,12 @@ test("long attachments are shortened with a mark, the words of the person are no
   expect(text.length).toBeLessThan(own.length + 40_010);
 });
 
-test("fields of any shape are read without an error", () => {
+test("fields of any shape are read without an error", async () => {
   const key = fc.constantFrom("type", "text", "elements", "rows", "fields", "blocks", "files", "attachments", "message_blocks", "message");
   const value = fc.anything({ key, values: [fc.constantFrom(null, 5, "table", "mrkdwn", "rich_text_list", "rich_text_section")] });
-  fc.assert(fc.property(fc.record({ text: value, blocks: value, attachments: value, files: value }), (message) => void read(message)));
+  await fc.assert(
+    fc.property(fc.record({ text: value, blocks: value, attachments: value, files: value }), (message) => void read(message)),
+  );
 });
 
 test.each([

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { useSample } from "../../../../scripts/test/sample.ts";
 import type { Post } from "../conversations/post.ts";
@@ -24,7 +24,7 @@ test("Slack accepts every post, formatted and plain, and none mentions anybody",
   const texts = fc
     .tuple(fc.array(piece, { minLength: 1, maxLength: 12 }), fc.constantFrom(1, 1, 1, 8))
     .map(([all, times]) => all.join("").repeat(times));
-  const property = fc.asyncProperty(texts, async (text) => {
+  const property = fc.property(texts, async (text) => {
     const request = { kind: "request", requestId: "r1", title: text, details: "", isTyped: false, outcome: null } as const;
     const choices = [{ label: text, effect: "reject", answer: { dismissed: true } }] as const;
     const posts: Post[] = [answer(text), { kind: "note", text }, { kind: "prompt", userId: "ada", text }, { ...request, choices }];

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { DAY_MS } from "../../../core/util/durations.ts";
@@ -112,7 +112,8 @@ test("any text is found by itself, and leaves nothing behind when it is removed"
     fc.string(),
     fc.constantFrom("\ud800", "\0", '"', "漢", "ก", "aB", "½", "ﷺ"),
   );
-  const texts = fc.sample(fc.array(piece, { maxLength: 8 }), { seed: 21, numRuns: 60 }).map((pieces) => `secretword ${pieces.join("")}`);
+  const samples = await fc.sample(fc.array(piece, { maxLength: 8 }), { seed: 21, numRuns: 60 });
+  const texts = samples.map((pieces) => `secretword ${pieces.join("")}`);
   await replace(texts);
   for (const [position, text] of texts.entries()) {
     const items = (await page(text, { limit: texts.length }))?.items ?? [];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { GatewayError } from "../../../core/request/gateway-error.ts";
@@ -82,7 +82,7 @@ test("whatever comes in whatever order, never more faults count within a window 
     outcomes: fc.array(fc.constantFrom("right", "wrong", "upstream"), { maxLength: 30 }),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 12 }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 12 }), async (steps) => {
       const { clock, attempt } = limiter();
       const faults: number[] = [];
       for (const { wait, outcomes } of steps) {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { explainedText, MARKER_SIZE } from "./explained-text.ts";
 import { type Rename, renamedDeclarations, renamesInFile } from "./renames.ts";
@@ -104,7 +104,7 @@ test.for<[string, string, string, boolean, Rename["of"]?]>([
   expect(explainedText(merged, repaired, renamesInFile([side], repaired)) === repaired).toBe(isAllowed);
 });
 
-test("keeping both sides is always explained, and no other character is ever added, changed or removed", () => {
+test("keeping both sides is always explained, and no other character is ever added, changed or removed", async () => {
   const block = fc.record({ style: fc.constantFrom(js, python, rust, (name: string) => `use ${name};\n`), isSwapped: fc.boolean() });
   const edit = fc.record({ at: fc.nat(), removes: fc.nat(1), adds: fc.constantFrom("", " ", "#", ",", "x", "\n") });
   const property = fc.property(fc.array(block, { minLength: 1, maxLength: 4 }), edit, (blocks, { at, removes, adds }) => {
@@ -118,5 +118,5 @@ test("keeping both sides is always explained, and no other character is ever add
     const filled = (text: string) => text.replace(/^ *\n/gm, "");
     if (filled(edited) !== filled(repaired)) expect(explainedText(merged, edited)).not.toBe(edited);
   });
-  fc.assert(property, { numRuns: 300, seed: 1 });
+  await fc.assert(property, { numRuns: 300, seed: 1 });
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Cursor, completeLength, removeOverwritten, START } from "./printed-lines.ts";
 
@@ -59,9 +59,9 @@ function screen(text: string): string[][] {
   return lines;
 }
 
-test("the terminal looks the same for any output, however it is divided", () => {
+test("the terminal looks the same for any output, however it is divided", async () => {
   const part = fc.constantFrom("a", "bc", "def", "\r", "\r", "\n", "\r\n", RED, GREEN, PLAIN, "\u001b[K");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.array(part, { maxLength: 12 }), { maxLength: 5 }), (windows) => {
       let cursor = START;
       let kept = "";

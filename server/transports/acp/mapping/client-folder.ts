@@ -1,11 +1,11 @@
-import { type PlatformPath, posix, win32 } from "node:path";
+import { posix, win32 } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
 /** Start of a Windows path: a drive or a network share. */
 const WINDOWS_ROOT = /^(?:[A-Za-z]:[\\/]|\\\\)/;
 
 /** Returns the path rules of the client's operating system, derived from its folder. */
-function pathRules(cwd: string): PlatformPath {
+function pathRules(cwd: string): typeof posix {
   return WINDOWS_ROOT.test(cwd) ? win32 : posix;
 }
 
@@ -65,7 +65,7 @@ export function workspacePathOf(cwd: string, uri: string): string | null {
 }
 
 /** Returns null if a URI is not a valid file path on the client's system, for example because it contains an escaped `/`. */
-function filePathOf(url: URL, rules: PlatformPath): string | null {
+function filePathOf(url: URL, rules: typeof posix): string | null {
   try {
     return fileURLToPath(url, { windows: rules === win32 });
   } catch {

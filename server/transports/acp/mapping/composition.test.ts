@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { DurableEvent, ToolContent } from "../../../../generated/gateway/types.ts";
 import { EventMapper } from "../../../agents/acp/updates/event-mapper.ts";
@@ -103,8 +103,8 @@ function merged(recorded: readonly Recorded[]): Recorded[] {
   return output.recorded;
 }
 
-test("whatever a turn does, a gateway whose agent is a gateway hears the same", () => {
-  fc.assert(
+test("whatever a turn does, a gateway whose agent is a gateway hears the same", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
       const log = logOf(...steps.flatMap((bodies, index) => bodies(`t${index}`)));
       expect(heard(log)).toEqual(merged(log.flatMap(expected)));

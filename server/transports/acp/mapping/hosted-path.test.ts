@@ -27,10 +27,10 @@ test.each([
   expect(hostedPath(cwd, path)).toBeNull();
 });
 
-test("whatever an agent names, what comes out is below the client's folder by the client's own rules", () => {
+test("whatever an agent names, what comes out is below the client's folder by the client's own rules", async () => {
   const pieces = fc.constantFrom("a", "..", ".", "/", "\\", ":", "C:", "~", " ", "con", "%2e%2e");
   const paths = fc.array(pieces, { maxLength: 8 }).map((parts) => parts.join(""));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom("/home/someone", "C:\\work", "\\\\server\\share\\work"), paths, (cwd, path) => {
       const found = hostedPath(cwd, path);
       if (found === null) return;

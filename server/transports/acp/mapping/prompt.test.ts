@@ -1,5 +1,5 @@
 import type { ContentBlock } from "@agentclientprotocol/sdk";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { RunTurn } from "../../../../generated/gateway/validators.js";
 import { codePoints } from "../../../../generated/runtime/validation.ts";
@@ -203,8 +203,8 @@ const block: fc.Arbitrary<ContentBlock> = fc.oneof(
   fc.record({ data, uri: words, mimeType: words }).map(image),
 );
 
-test("whatever a prompt is made of, it is rejected by the code for that, or is a turn that the gateway takes", () => {
-  fc.assert(
+test("whatever a prompt is made of, it is rejected by the code for that, or is a turn that the gateway takes", async () => {
+  await fc.assert(
     fc.property(fc.array(block, { maxLength: 30 }), fc.constantFrom(CWD, "C:\\p", "/"), (blocks, cwd) => {
       let prompt: ReturnType<typeof toTurnPrompt>;
       try {

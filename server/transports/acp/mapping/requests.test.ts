@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { PermissionRequested, QuestionRequested } from "../../../../generated/gateway/types.ts";
 import { elicitation, elicitationAnswer, permissionAnswer, permissionRequest } from "./requests.ts";
@@ -62,8 +62,8 @@ describe("permissions", () => {
     expect(permissionAnswer({ outcome } as Parameters<typeof permissionAnswer>[0], permission())).toEqual(answer);
   });
 
-  test("whatever is asked for, the request is valid", () => {
-    fc.assert(
+  test("whatever is asked for, the request is valid", async () => {
+    await fc.assert(
       fc.property(eventsOf("PermissionRequested"), (event) => {
         expect(permissionViolation(permissionRequest(event as PermissionRequested, undefined, CWD))).toBeNull();
       }),
@@ -230,8 +230,8 @@ describe("questions", () => {
     ),
   })).fields;
 
-  test("whatever a question asks for, its form is valid, or there is none", () => {
-    fc.assert(
+  test("whatever a question asks for, its form is valid, or there is none", async () => {
+    await fc.assert(
       fc.property(schema, (fields) => {
         const asked = elicitation(question({ fields: JSON.parse(JSON.stringify(fields)) }));
         if (asked !== null) expect(elicitationViolation(JSON.parse(JSON.stringify(asked)))).toBeNull();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { DurableEvent } from "../../../../generated/gateway/types.ts";
 import { nameHostTerminal } from "../../../agents/runtime/turn-host.ts";
@@ -427,8 +427,8 @@ describe("whatever is in a log", () => {
     return log.flatMap((event) => updates.take(event));
   }
 
-  test("whatever events come in whatever order, what is told is valid, and has absolute paths", () => {
-    fc.assert(
+  test("whatever events come in whatever order, what is told is valid, and has absolute paths", async () => {
+    await fc.assert(
       fc.property(fc.array(anyEvent, { maxLength: 30 }), fc.boolean(), (log, ownsTerminals) => {
         for (const update of updatesFor(log, (updates) => (updates.ownsTerminals = ownsTerminals))) {
           expect(violation({ sessionId: SESSION_ID, update })).toBeNull();
@@ -439,8 +439,8 @@ describe("whatever is in a log", () => {
     );
   });
 
-  test("live and replayed a log is told alike, but for the client's own words and for notices", () => {
-    fc.assert(
+  test("live and replayed a log is told alike, but for the client's own words and for notices", async () => {
+    await fc.assert(
       fc.property(anyLog, fc.nat(), (log, place) => {
         const own = new Set(
           log.flatMap((event, index) => ("turnId" in event && event.turnId && index % 2 === place % 2 ? [event.turnId] : [])),
@@ -461,8 +461,8 @@ describe("whatever is in a log", () => {
     );
   });
 
-  test("each event that tells something has its place on its last update, and at a turn's end no tool call is open", () => {
-    fc.assert(
+  test("each event that tells something has its place on its last update, and at a turn's end no tool call is open", async () => {
+    await fc.assert(
       fc.property(anyLog, (log) => {
         const updates = new SessionUpdates({ cwd: CWD });
         const open = new Set<string>();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { SettingsUpdated } from "../../../../generated/gateway/types.ts";
 import { configOptions, modeState } from "./settings.ts";
@@ -80,8 +80,8 @@ test("an option whose value is not of its kind is left out", () => {
   expect(options({ ...select(choice("a")), value: true }, { optionId: "x", name: "X", kind: "boolean", value: "true" })).toEqual([]);
 });
 
-test("whatever an agent can be set to, what is told is valid", () => {
-  fc.assert(
+test("whatever an agent can be set to, what is told is valid", async () => {
+  await fc.assert(
     fc.property(eventsOf("SettingsUpdated"), fc.boolean(), (event, takesBooleans) => {
       const settings = event as SettingsUpdated;
       const modes = modeState(settings);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { AutomationStep } from "#sdk";
 import { automationDraft, freeName, newAutomation } from "./draft.ts";
@@ -22,7 +22,7 @@ test("steps that name nothing start after the one before", () => {
   ]);
 });
 
-test("a workflow is the same after it was opened and saved", () => {
+test("a workflow is the same after it was opened and saved", async () => {
   const workflow = fc.array(fc.nat({ max: 255 }), { minLength: 1, maxLength: 8 }).map((all) =>
     all.map((earlier, index) =>
       agent(
@@ -31,7 +31,7 @@ test("a workflow is the same after it was opened and saved", () => {
       ),
     ),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(workflow, (steps) => {
       const saved = newAutomation(automationDraft({ name: "x", steps })).steps ?? [];
       const sorted = (all: readonly AutomationStep[]) => all.map((step) => ({ ...step, after: step.after?.toSorted() }));

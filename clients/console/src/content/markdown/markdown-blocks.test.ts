@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Blocks, footnotesOf, readMarkdown } from "./markdown-blocks.ts";
 
@@ -26,8 +26,8 @@ const PARTS = [
   "> [!NOTE]",
 ];
 
-test("a text that arrives in pieces is read like the whole one", () => {
-  fc.assert(
+test("a text that arrives in pieces is read like the whole one", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...PARTS), { maxLength: 30 }), (parts) => {
       let text = "";
       let blocks: Blocks | null = null;

@@ -27,7 +27,7 @@ export function readMarkdown(given: string, previous: Blocks | null, breaks = tr
   const isExact = kept.length > 0 && kept.map(({ raw }) => raw).join("") === text.slice(0, length);
   if (isExact) {
     const lexer = new MarkdownLexer(breaks);
-    for (const { tag, href, title } of kept.filter(isDefinition)) lexer.tokens.links[tag] ??= { href, title };
+    for (const { tag, href, title = null } of kept.filter(isDefinition)) lexer.tokens.links[tag] ??= { href, title };
     const rest = lexer.lex(text.slice(length));
     // A definition completes links in earlier blocks.
     if (!rest.some(isDefinition)) return { text, tokens: [...kept, ...rest] };

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { DurableEvent } from "../../generated/types.ts";
 import { type EventBody, logOf } from "./log-of.ts";
 

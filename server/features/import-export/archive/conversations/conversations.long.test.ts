@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { DurableEvent } from "../../../../../generated/gateway/types.ts";
@@ -100,13 +100,13 @@ test("the archive of the privacy portal brings uploads, generated images and doc
   expect(JSON.stringify(await ada.import(lines({ data_files: [] })))).toContain("Download conversations-000.zip");
 });
 
-test("the elements of any array are found, however the text is cut into pieces", () => {
+test("the elements of any array are found, however the text is cut into pieces", async () => {
   const isSplit = (values: unknown[], indent: number, size: number) => {
     const pieces = JSON.stringify(values, null, indent).match(new RegExp(`[^]{1,${size}}`, "gu")) ?? [];
     const found = split(pieces, 1e6).map((element) => ("text" in element ? JSON.parse(element.text) : element));
     expect(JSON.stringify(found)).toBe(JSON.stringify(values));
   };
-  fc.assert(fc.property(fc.array(fc.jsonValue()), fc.nat(2), fc.integer({ min: 1, max: 9 }), isSplit), { seed: 1 });
+  await fc.assert(fc.property(fc.array(fc.jsonValue()), fc.nat(2), fc.integer({ min: 1, max: 9 }), isSplit), { seed: 1 });
 });
 
 test("an element above the limit costs only itself", () => {
@@ -120,7 +120,7 @@ test("a tree without a current node is read along its newest leaf, and a cycle e
   expect(claudeConversation({ chat_messages: flat }, ignore).messages).toHaveLength(5);
 });
 
-test("fields of any type are no error", () => {
+test("fields of any type are no error", async () => {
   const keys = fc.constantFrom("message", "author", "content", "parts", "parent", "metadata", "sender", "text", "type", "uuid");
   const { value } = fc.letrec((tie) => ({
     value: fc.oneof({ maxDepth: 4 }, fc.constantFrom(null, 1, "user", "text"), fc.array(tie("value")), fc.dictionary(keys, tie("value"))),
@@ -129,7 +129,7 @@ test("fields of any type are no error", () => {
     const { messages } = chatGptConversation({ mapping: { ...nodes } }, ignore);
     return [...messages, ...claudeConversation({ chat_messages: nodes }, ignore).messages].every(({ parts }) => Array.isArray(parts));
   };
-  fc.assert(fc.property(fc.array(value), isRead), { seed: 1, numRuns: 50 });
+  await fc.assert(fc.property(fc.array(value), isRead), { seed: 1, numRuns: 50 });
 });
 
 test("times are read in seconds, milliseconds and ISO 8601", () => {
