@@ -192,7 +192,7 @@ export function restTransport(address: string): Transport {
     watch: async (namespace, since, onChange) => {
       let isOver = false;
       const poll = async () => {
-        for (let from = since; !isOver; ) {
+        for (let from = since; !isOver;) {
           const path = `/api/v1/changes?${queryString({ namespace, since: from, limit: 3, waitMs: LONG_POLL_MS })}`;
           const { changes, revision } = (await rest(address, "GET", path)).body as ChangePage;
           for (const change of changes) onChange(change);

@@ -115,7 +115,7 @@ export function readRecords(
   end: number,
   onRecord: (kind: number, index: number, term: number, text: string) => void,
 ): void {
-  for (let record = at + HEADER_BYTES; record < end; ) {
+  for (let record = at + HEADER_BYTES; record < end;) {
     const text = record + RECORD_BYTES;
     const next = text + bytes.readUInt32BE(record + 13);
     onRecord(bytes[record] as number, bytes.readUIntBE(record + 1, 6), bytes.readUIntBE(record + 7, 6), bytes.toString("utf8", text, next));

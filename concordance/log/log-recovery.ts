@@ -86,7 +86,7 @@ function writeNewLog(folder: LogFolder, contents: LogContents, segmentBytes: num
   const records = new LogRecords({ identity, hardState, base, entries: [] });
   const frame = new FrameBuilder();
   const segments: Segment[] = [];
-  for (let written = 0; written < entries.length || segments.length === 0; ) {
+  for (let written = 0; written < entries.length || segments.length === 0;) {
     const number = segments.length + 1;
     records.begin(frame);
     while (written < entries.length && frame.length < segmentBytes) {

@@ -40,7 +40,7 @@ test("all reported writes survive a power cut at any moment, whatever is left of
   const script = new ScriptedLog(seed, stored);
   /** The expected contents after each write, from the last reported one on. */
   let contents = [{ id: 0, text: describe(script) }];
-  for (let cuts = 0; cuts < CUTS; ) {
+  for (let cuts = 0; cuts < CUTS;) {
     const write = script.next();
     contents.push({ id: script.lastId, text: describe(script) });
     if (write.kind === "persist") log.persist(write);

@@ -209,7 +209,7 @@ function storeBacklog(cluster: Cluster, { raft }: Host): void {
 /** Waits as long as a number becomes smaller and is above a limit. It may grow for a while, because leaders also add entries. */
 function whileSmaller(count: () => number, limit: number, wait: () => void): void {
   let least = Number.POSITIVE_INFINITY;
-  for (let idle = 0; idle < 3 && count() > limit; ) {
+  for (let idle = 0; idle < 3 && count() > limit;) {
     const now = count();
     idle = now < least ? 0 : idle + 1;
     least = Math.min(least, now);

@@ -50,10 +50,7 @@ function valueKey(kind: string, value: string): string {
 
 /** Part of a text. */
 type Piece =
-  | { kind: "literal"; text: string }
-  | { kind: "variable"; name: string }
-  | { kind: "uuid"; text: string }
-  | { kind: "date"; text: string };
+  { kind: "literal"; text: string } | { kind: "variable"; name: string } | { kind: "uuid"; text: string } | { kind: "date"; text: string };
 
 export function isUuid(text: string): boolean {
   return WHOLE_UUID.test(text);

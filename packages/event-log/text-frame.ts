@@ -86,7 +86,7 @@ export function frameAt(frames: Buffer, offset: number): FrameSpan {
 
 /** Yields the payloads of a sequence of frames. */
 export function* payloads(frames: Buffer): Generator<string> {
-  for (let offset = 0; offset < frames.length; ) {
+  for (let offset = 0; offset < frames.length;) {
     const { start, end } = frameAt(frames, offset);
     yield frames.toString("utf8", start, end);
     offset = end;

@@ -160,7 +160,7 @@ export function decodeBatches(bytes: Buffer): DecodedBatches {
 }
 
 function decodeSections(body: Buffer, sections: Section[]): void {
-  for (let offset = 0; offset < body.length; ) {
+  for (let offset = 0; offset < body.length;) {
     const tenantLength = body[offset + 1 + LOG_ID] ?? 0;
     const tenantAt = offset + 2 + LOG_ID;
     const seqAt = tenantAt + tenantLength;

@@ -90,7 +90,7 @@ async function searchProc(lookups: readonly Lookup[]): Promise<void> {
 async function* linesWithPort(path: string, ports: { has(port: number): boolean }): AsyncGenerator<{ port: number; text: string }> {
   await using file = await open(path).catch(() => null);
   const page = Buffer.allocUnsafe(PAGE_BYTES);
-  for (let rest = ""; ; ) {
+  for (let rest = ""; ;) {
     const read = await file?.read(page).catch(() => null);
     if (!read?.bytesRead) return;
     const lines = (rest + page.toString("latin1", 0, read.bytesRead)).split("\n");

@@ -29,7 +29,7 @@ export class LineSplitter {
 
   /** Like `push`, but returns a line that exceeds the limit in parts. */
   *pushWithExcess(chunk: Buffer): Generator<Buffer | Excess> {
-    for (let start = 0; start < chunk.length; ) {
+    for (let start = 0; start < chunk.length;) {
       const end = chunk.indexOf(NEWLINE, start);
       const piece = chunk.subarray(start, end === -1 ? chunk.length : end);
       start += piece.length + 1;

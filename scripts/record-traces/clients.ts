@@ -148,7 +148,7 @@ export async function withDriver(url: string, language: "Go" | "Java", request: 
   const { sessionId } = (await perform("turns_run", { request })) as { sessionId: string };
   for (const action of ["update", "read"]) await perform("use", { action, sessionId, text: language });
   await perform("follow_session", { as: "log", sessionId, afterSeq: 0 });
-  for (let type: unknown; type !== "turn_complete"; ) {
+  for (let type: unknown; type !== "turn_complete";) {
     type = (await driver.take("log", "loop", 1))[0]?.["type"];
     if (type === undefined) throw new Error("The stream lacks the end of the turn.");
   }

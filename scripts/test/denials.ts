@@ -56,7 +56,7 @@ export class DenialSites {
     this.#sources = sources;
     let candidates = [...sources].flatMap(([path, source]) => [...source.matchAll(CANDIDATE)].map((match) => ({ path, match })));
     // A guard may only call another one, so repeat until no further one is found.
-    for (let count = 0; count !== candidates.length; ) {
+    for (let count = 0; count !== candidates.length;) {
       count = candidates.length;
       candidates = candidates.filter(({ path, match: [body, exported, name, method] }) => {
         if (this.#find(path, body).length === 0) return true;

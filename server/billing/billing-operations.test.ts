@@ -90,7 +90,7 @@ test("a listing of usage has each session once, while they overtake each other a
     insert(`usage (${columns}, session_id, credits)`, [["2027-01-01", "ada", "", `m${credits}`, "echo", 1, 1, 0, 0, 0, id, credits]]);
   for (const id of "abcde") await use(id, 1);
   const pages: string[] = [];
-  for (let cursor: string | null = ""; cursor !== null && pages.length < 5; ) {
+  for (let cursor: string | null = ""; cursor !== null && pages.length < 5;) {
     const input: BillingUsageInput = { by: "session", limit: 2, ...(cursor === "" ? {} : { cursor }) };
     const { items, nextCursor } = (await billing.usage(input, BOB)).body;
     pages.push(items.map(({ key }) => key).join(""));

@@ -63,7 +63,7 @@ export class LedgerReader {
   async *exportCsv(tenantId: string, filter: LedgerFilter): AsyncGenerator<string> {
     await this.#storage.applyWal({ tenantId });
     yield `${COLUMNS.join(",")}\r\n`;
-    for (let after = 0; ; ) {
+    for (let after = 0; ;) {
       const entries = await this.#read(tenantId, filter, "id > ?", after, `ORDER BY id LIMIT ${EXPORT_PAGE}`);
       const last = entries.at(-1);
       if (last === undefined) return;

@@ -58,7 +58,7 @@ test("kills at any moment leave no reservation, and charge each turn that has us
     }
   }
   const spent = new Map<string, string>();
-  for (let cursor = ""; cursor !== null; ) {
+  for (let cursor = ""; cursor !== null;) {
     const page = await call<{ items: Entry[]; nextCursor: string | null }>("GET", `billing/ledger?kind=spending&limit=200${cursor}`);
     for (const { turnId = "", amount } of page.items) {
       expect(spent.has(turnId)).toBe(false);

@@ -29,7 +29,7 @@ async function create(url: string, key: string): Promise<{ status: number; id: s
 /** Reads all pages of a list. */
 async function everything<Item>(url: string, path: string): Promise<Item[]> {
   const items: Item[] = [];
-  for (let cursor = ""; ; ) {
+  for (let cursor = ""; ;) {
     const page = (await (await fetch(`${url}/api/v1${path}&limit=200${cursor}`)).json()) as { items: Item[]; nextCursor: string | null };
     items.push(...page.items);
     if (page.nextCursor === null) return items;

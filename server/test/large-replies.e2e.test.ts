@@ -28,7 +28,7 @@ async function withLongHistory() {
 
 async function readBack(client: TestClient, sessionId: string): Promise<string[]> {
   const texts: string[] = [];
-  for (let beforeSeq: number | undefined, more = true; more; ) {
+  for (let beforeSeq: number | undefined, more = true; more;) {
     const page = await client.request(
       { type: "get_history", sessionId, limit: 500, ...(beforeSeq === undefined ? {} : { beforeSeq }) },
       "history",
@@ -45,7 +45,7 @@ test("a conversation of long emoji texts is read back page by page, on either su
   const { gateway, client, sessionId, expected } = await withLongHistory();
   expect(await readBack(client, sessionId)).toEqual(expected);
   const texts: string[] = [];
-  for (let cursor: string | null = ""; cursor !== null; ) {
+  for (let cursor: string | null = ""; cursor !== null;) {
     const query: string = cursor === "" ? "" : `&cursor=${cursor}`;
     const response = await gateway.request("GET", `/api/v1/sessions/${sessionId}/messages?limit=200${query}`);
     const page = (await response.json()) as { items: { text: string }[]; nextCursor: string | null };

@@ -35,7 +35,7 @@ async function call(url: string, method: string, path: string, body?: object): P
 /** Reads all pages of a list. */
 async function everything<Item>(url: string, path: string): Promise<Item[]> {
   const items: Item[] = [];
-  for (let cursor = ""; ; ) {
+  for (let cursor = ""; ;) {
     const page = (await call(url, "GET", `${path}${path.includes("?") ? "&" : "?"}limit=200${cursor}`)) as unknown as {
       items: Item[];
       nextCursor: string | null;

@@ -130,7 +130,7 @@ test(
   "a turn whose gateway is killed again and again leaves the log of an undisturbed one, and does everything once",
   async () => {
     const calm = await play(0);
-    for (let left = KILLS; left > 0; ) {
+    for (let left = KILLS; left > 0;) {
       const { events, ledger, killed } = await play(left);
       checkLog(events);
       expect(storyOf(events)).toEqual(storyOf(calm.events));

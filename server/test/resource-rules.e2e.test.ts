@@ -205,7 +205,7 @@ test.each(endpointsWith("cursor"))("$key returns each item on exactly one page, 
   const list = (query: Record<string, string>) => tenant.send({ ...request, query: { ...request.query, ...query } });
   const readAll = async (limit: number) => {
     const items: string[] = [];
-    for (let cursor: string | null | undefined; cursor !== null; ) {
+    for (let cursor: string | null | undefined; cursor !== null;) {
       const { body } = await list({ limit: String(limit), ...(cursor === undefined ? {} : { cursor }) });
       expect(body.items.length).toBeLessThanOrEqual(limit);
       items.push(...body.items.map((item: { id?: unknown }) => JSON.stringify(item.id ?? item)));

@@ -24,7 +24,7 @@ async function call(method: string, url: string, body: object): Promise<Record<s
 /** Reads the entries about sessions, oldest first. */
 async function entriesAt(url: string): Promise<JournalEntry[]> {
   const entries: JournalEntry[] = [];
-  for (let cursor = ""; ; ) {
+  for (let cursor = ""; ;) {
     const response = await fetch(`${url}/api/v1/journal?type=session.&order=oldest&limit=200${cursor}`);
     const page = (await response.json()) as JournalPage;
     entries.push(...page.items);

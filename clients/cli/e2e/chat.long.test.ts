@@ -96,7 +96,7 @@ async function transcript(gateway: GatewayProcess, sessionId: string): Promise<s
   const client = await connect(gateway);
   let state: RenderState = INITIAL_STATE;
   let text = "";
-  for (let afterSeq = 0, hasMore = true; hasMore; ) {
+  for (let afterSeq = 0, hasMore = true; hasMore;) {
     const page = await client.getEvents({ sessionId, afterSeq });
     for (const event of page.events) {
       const rendered = render(state, event, { style: plain, isTyped: () => false });

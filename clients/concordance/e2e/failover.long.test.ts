@@ -32,7 +32,7 @@ async function killLeader(cluster: Cluster): Promise<void> {
 async function changeLog(cluster: Cluster, namespace: string): Promise<Change[]> {
   const { address } = await cluster.leader();
   const changes: Change[] = [];
-  for (let since = 0; ; ) {
+  for (let since = 0; ;) {
     const { body } = await rest(address, "GET", `/api/v1/changes?namespace=${namespace}&since=${since}`);
     const page = body as { changes: Change[]; revision: number };
     changes.push(...page.changes);

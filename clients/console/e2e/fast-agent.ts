@@ -22,7 +22,7 @@ const say = (update: Update, text: string) => update({ sessionUpdate: "agent_mes
 
 async function write(update: Update, count: number, perSecond: number): Promise<void> {
   const start = performance.now();
-  for (let written = 0; written < count; ) {
+  for (let written = 0; written < count;) {
     const due = Math.min(count, Math.ceil(((performance.now() - start + STEP_MS) / 1000) * perSecond));
     await say(update, Array.from({ length: due - written }, (_, index) => WORDS[(written + index) % WORDS.length]).join(""));
     written = due;

@@ -99,7 +99,7 @@ export class Application {
 
 /** Reads a stream until it was up to date a number of times, and leaves it open. */
 async function synced(loop: AsyncIterator<{ readonly type: string }>, times: number): Promise<void> {
-  for (let left = times; left > 0; ) {
+  for (let left = times; left > 0;) {
     const { done, value } = await loop.next();
     if (done) throw new Error("The stream has ended.");
     if (value.type === "session_synced") left--;

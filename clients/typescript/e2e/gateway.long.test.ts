@@ -27,7 +27,7 @@ function recorded(session: JoinedSession): SessionItem[] {
 /** Reads the whole log of a session from the gateway. */
 async function logOf(client: DiminuendoClient, sessionId: string): Promise<DurableEvent[]> {
   const log: DurableEvent[] = [];
-  for (let hasMore = true; hasMore; ) {
+  for (let hasMore = true; hasMore;) {
     const page = await client.getEvents({ sessionId, afterSeq: log.length });
     log.push(...page.events);
     hasMore = page.hasMore;

@@ -282,7 +282,7 @@ function connectedNames(sets: readonly (readonly string[] | null)[], first: read
   if (first === null || sets.includes(null)) return null;
   const reached = new Set(first);
   let waiting = sets.filter((set) => set !== null && set.length > 1);
-  for (let before = -1; reached.size !== before; ) {
+  for (let before = -1; reached.size !== before;) {
     before = reached.size;
     waiting = waiting.filter((set) => {
       if (!set?.some((name) => reached.has(name))) return true;

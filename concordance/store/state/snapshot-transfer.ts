@@ -22,7 +22,7 @@ export class SentSnapshots {
     if (descriptor === null) return null;
     const { size } = fstatSync(descriptor);
     const data = new Uint8Array(Math.max(0, Math.min(length, size - offset)));
-    for (let read = 0; read < data.length; ) read += readSync(descriptor, data, read, data.length - read, offset + read);
+    for (let read = 0; read < data.length;) read += readSync(descriptor, data, read, data.length - read, offset + read);
     return { data, done: offset + data.length >= size };
   }
 
@@ -65,7 +65,7 @@ export class ReceivedSnapshot {
     if (offset === 0) this.#begin(at);
     const receiving = this.#receiving;
     if (receiving === null || receiving.size !== offset || !isSamePosition(receiving.at, at)) return this.#reject();
-    for (let written = 0; written < data.length; ) written += writeSync(receiving.descriptor, data, written);
+    for (let written = 0; written < data.length;) written += writeSync(receiving.descriptor, data, written);
     receiving.size += data.length;
     if (!done) return { nextOffset: receiving.size, valid: true };
     fsyncSync(receiving.descriptor);

@@ -177,7 +177,7 @@ export class StateFile {
     const pages = Array.from({ length: PAGES_AHEAD }, read);
     for (let page = await pages.shift(); page != null; page = await pages.shift()) {
       pages.push(read());
-      for (const record = new RecordCursor(page); record.next(); ) {
+      for (const record = new RecordCursor(page); record.next();) {
         verifier.verifyCursor(record);
         machine.restorePacked(record);
       }

@@ -88,7 +88,7 @@ export class StateReader {
   *#verified(): Generator<RecordCursor> {
     const verifier = new Verifier(this.#file);
     for (let page = this.page(); page !== null; page = this.page()) {
-      for (const record = new RecordCursor(page); record.next(); ) {
+      for (const record = new RecordCursor(page); record.next();) {
         verifier.verifyCursor(record);
         yield record;
       }

@@ -94,7 +94,7 @@ export const CONFIG_CHECKS: Check[] = [
       for (const connection of connections) await callForResult(connection, "config/subscribe", { scope: "tenant" }, rule);
       const writer = await openAcp(context, rule);
       const deadline = performance.now() + TIMEOUT_MS;
-      for (let cas = 0; cas < CHANGES; ) {
+      for (let cas = 0; cas < CHANGES;) {
         if (cas === CHANGES / 2) await context.servers.control("kill", "concordance", "leader");
         const answer = await writer.callMethod("config/set", { scope: "tenant", key: "k", value: cas, cas }, rule, 30_000);
         const code = rpcErrorCode(answer);

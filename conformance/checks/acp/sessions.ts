@@ -74,7 +74,7 @@ export const SESSION_CHECKS: Check[] = [
         made.push(String((body as JsonObject)["id"]));
       }
       const listed: string[] = [];
-      for (let cursor: Json = null; ; ) {
+      for (let cursor: Json = null; ;) {
         const page: JsonObject = await callForResult(connection, "session/list", cursor === null ? {} : { cursor }, rule);
         listed.push(...(page["sessions"] as { sessionId: string }[]).map(({ sessionId }) => sessionId));
         if (page["nextCursor"] === undefined || page["nextCursor"] === null) break;

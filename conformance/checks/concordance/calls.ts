@@ -92,7 +92,7 @@ export async function allChanges(
   node?: number | "leader" | "follower",
 ): Promise<JsonObject[]> {
   const found: JsonObject[] = [];
-  for (let from = since; ; ) {
+  for (let from = since; ;) {
     const path = `/api/v1/changes?namespace=${encodeURIComponent(namespace)}&since=${from}`;
     const { status, body } = await context.request({
       service: "concordance",

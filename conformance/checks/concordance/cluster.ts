@@ -44,7 +44,7 @@ class Watcher {
   }
 
   async #subscribed(): Promise<Connection> {
-    for (const deadline = performance.now() + TIMEOUT_MS; ; ) {
+    for (const deadline = performance.now() + TIMEOUT_MS; ;) {
       try {
         const connection = await openStream(this.#scene, "CC-WATCH-2", this.#node);
         // All changes of a batch share a revision, so an interrupted batch is received again in full.

@@ -91,7 +91,7 @@ export const ENTRY_CHECKS: Check[] = [
         const { result } = await first.callMethod("kv/set", { namespace, key, value: round, ttlMs: 40 }, "CC-EXPIRY-1");
         const expiresAt = Number((result as JsonObject | undefined)?.["expiresAt"]);
         const deadline = performance.now() + 10_000;
-        for (let isOver = false; !isOver; ) {
+        for (let isOver = false; !isOver;) {
           isOver = Date.now() >= expiresAt;
           const answers = await Promise.all(
             connections.map((connection) => connection.callMethod("kv/get", { namespace, key }, "CC-EXPIRY-1")),

@@ -30,7 +30,7 @@ class StreamingAgent implements AgentInstance {
     const { events, perTick, size } = JSON.parse(text) as Order;
     const delta = "x".repeat(size);
     output.emit({ type: "tool_call_start", toolCallId: "fountain", toolName: "write" });
-    for (let sent = 0; sent < events; ) {
+    for (let sent = 0; sent < events;) {
       for (let count = 0; count < perTick && sent < events; count++, sent++) {
         // Unlike text and terminal output, the gateway does not merge these events.
         output.emit({ type: "tool_call_delta", toolCallId: "fountain", delta });

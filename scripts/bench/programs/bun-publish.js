@@ -19,7 +19,7 @@ for await (const line of console) {
   // Bun yields an empty line at the end of the input.
   if (line === "") break;
   const { events, perTick, payload } = JSON.parse(line);
-  for (let sent = 0; sent < events; ) {
+  for (let sent = 0; sent < events;) {
     for (let count = 0; count < perTick && sent < events; count++, sent++) server.publish("all", payload);
     await new Promise((resolve) => setImmediate(resolve));
   }

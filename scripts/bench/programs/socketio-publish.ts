@@ -19,7 +19,7 @@ http.listen(0, "127.0.0.1", () => {
 for await (const line of createInterface({ input: process.stdin })) {
   const { events, perTick, payload } = JSON.parse(line) as { events: number; perTick: number; payload: string };
   const event: unknown = JSON.parse(payload);
-  for (let sent = 0; sent < events; ) {
+  for (let sent = 0; sent < events;) {
     for (let count = 0; count < perTick && sent < events; count++, sent++) io.to("all").emit("event", event);
     await nextTick();
   }

@@ -56,7 +56,7 @@ export class ConsoleUser {
   }
 
   async #settle(): Promise<void> {
-    for (let seen = -1; seen !== this.#requests; ) {
+    for (let seen = -1; seen !== this.#requests;) {
       seen = this.#requests;
       await Promise.all([sleep(QUIET_MS), settle(this.#gateway.pid)]);
     }

@@ -68,7 +68,7 @@ export function costBetween(before: Usage, after: Usage): Cost {
 /** Waits until the background work of a server has ended, and returns its usage. */
 export async function settle(pid: number, { idleMs = IDLE_MS, maxMs = MAX_SETTLE_MS } = {}): Promise<Usage> {
   const deadline = performance.now() + maxMs;
-  for (const readings = [await usageOf(pid)]; ; ) {
+  for (const readings = [await usageOf(pid)]; ;) {
     await sleep(SETTLE_POLL_MS);
     const after = await usageOf(pid);
     const before = readings.findLast(({ at }) => after.at - at >= idleMs);

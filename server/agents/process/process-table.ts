@@ -208,7 +208,7 @@ export function readProc(path: string): string {
   return orElse(() => {
     const descriptor = openSync(`/proc/${path}`, "r");
     try {
-      for (let length = 0; ; ) {
+      for (let length = 0; ;) {
         const count = readSync(descriptor, BUFFER, length, BUFFER.length - length, null);
         if (count === 0) return BUFFER.toString("utf8", 0, length);
         length += count;

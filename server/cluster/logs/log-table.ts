@@ -100,7 +100,7 @@ interface Row {
 
 /** Yields the sections of a log after a number, page by page. */
 export async function* readLog(query: Query, logId: string, afterNumber: number): AsyncGenerator<NumberedSection[]> {
-  for (let after = afterNumber; ; ) {
+  for (let after = afterNumber; ;) {
     const rows = await query<Row>(READ, [logId, after]);
     const page = rows.flatMap(({ number, first_seq, kind, tenant_id, payload }) =>
       payload === null ? [] : { number, kind, tenantId: tenant_id, logId, firstSeq: first_seq, payload },

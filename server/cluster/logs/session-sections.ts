@@ -23,7 +23,7 @@ export function* sessionSections(database: OpenDatabase, tenantId: string, logId
   let number = 0;
   const { before, after } = turnSections(database);
   for (const section of before) yield { ...section, tenantId, logId, number: ++number };
-  for (let afterSeq = 0; ; ) {
+  for (let afterSeq = 0; ;) {
     const run = eventsAfter(database, afterSeq);
     if (run === null) break;
     yield { ...run.section, tenantId, logId, number: ++number };

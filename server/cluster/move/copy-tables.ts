@@ -175,7 +175,7 @@ async function unloadRows(query: Query, scope: string, { name, target, isShared,
   const insert = file.statement(`INSERT INTO ${name} (${columnList(columns)}) VALUES (${columns.map(() => "?").join()})`);
   const source = isShared ? `${target} WHERE tenant_id = ${pg.escapeLiteral(scope)}` : target;
   await query(`DECLARE unloaded NO SCROLL CURSOR FOR SELECT ${columns.map((column) => `"${column}"::text`).join()} FROM ${source}`);
-  for (let count = UNLOADED_PAGE_ROWS; count === UNLOADED_PAGE_ROWS; ) {
+  for (let count = UNLOADED_PAGE_ROWS; count === UNLOADED_PAGE_ROWS;) {
     const rows = await query<Record<string, string | null>>(`FETCH ${UNLOADED_PAGE_ROWS} FROM unloaded`);
     for (const row of rows) insert.run(Object.values(row).map((value) => value && fromStoredText(value)));
     count = rows.length;

@@ -18,7 +18,7 @@ test("operators see the gateways, their claims, and where the sessions of a lost
   const operator = apiOf(other.url, "dev");
   const pages = async (path: string) => {
     const items = [];
-    for (let cursor = ""; ; ) {
+    for (let cursor = ""; ;) {
       const { body } = await operator("GET", `${path}${path.includes("?") ? "&" : "?"}limit=1${cursor}`);
       items.push(...body.items);
       if (body.nextCursor === null) return items;

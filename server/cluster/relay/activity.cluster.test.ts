@@ -29,7 +29,7 @@ test("watchers and lists show the live state of the sessions of all gateways, al
   const { sessions } = await local.request({ type: "list_sessions" }, "session_list");
   expect(sessions.find(({ id }) => id === running)).toMatchObject({ status: "running", lastSeq: seq });
   const paged: string[] = [];
-  for (let cursor: string | null = ""; cursor !== null; ) {
+  for (let cursor: string | null = ""; cursor !== null;) {
     const { body } = await call(other, ADA, "GET", `activity?limit=2${cursor === "" ? "" : `&cursor=${cursor}`}`);
     paged.push(...(body["items"] as unknown as { session: Session }[]).map(({ session }) => session.id));
     cursor = body["nextCursor"] ?? null;

@@ -124,7 +124,7 @@ export class RoomTable {
 /** Yields the JSON of the saved events of a log in pages, oldest first. */
 export async function* readSavedEvents(query: Query, { id, savedSeq }: SavedLog): AsyncGenerator<string[]> {
   const sql = `SELECT seq, json FROM room_events WHERE log_id = $1 AND seq > $2 AND seq <= $3 ORDER BY seq LIMIT ${PAGE_EVENTS}`;
-  for (let afterSeq = 0; afterSeq < savedSeq; ) {
+  for (let afterSeq = 0; afterSeq < savedSeq;) {
     const rows = await query<{ seq: number; json: string }>(sql, [id, afterSeq, savedSeq]);
     if (rows.length > 0) yield rows.map(({ json }) => json);
     afterSeq = rows.at(-1)?.seq ?? savedSeq;

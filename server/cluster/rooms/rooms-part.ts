@@ -70,7 +70,7 @@ async function importLog(database: OpenDatabase, tenantId: string, log: LocalLog
   const epoch = log.fileIdentity === readFileIdentity(database.path) ? log.epoch : randomUUID();
   await query(ADD_LOG, [logId, tenantId, JSON.stringify(roomId), epoch, lastSeq, prunedSeq, removed, orphanedAt]);
   const page = { logId, untilSeq: lastSeq, maxCount: PAGE_EVENTS, maxBytes: Number.MAX_SAFE_INTEGER };
-  for (let afterSeq = 0; afterSeq < lastSeq; ) {
+  for (let afterSeq = 0; afterSeq < lastSeq;) {
     const { texts, stoppedAt } = selectRoomEvents(database, { ...page, afterSeq });
     await query(ADD_EVENTS, [logId, texts.map(seqOf), texts]);
     afterSeq = stoppedAt ?? lastSeq;

@@ -124,7 +124,7 @@ export class SharedRoomLogs extends RoomLogs {
     if (before === undefined || log === undefined) return;
     const savedSeq = Math.max(before, log[until]);
     const page = { logId, untilSeq: savedSeq, maxCount: PAGE_EVENTS, maxBytes: Number.MAX_SAFE_INTEGER };
-    for (let afterSeq = before; afterSeq < savedSeq; ) {
+    for (let afterSeq = before; afterSeq < savedSeq;) {
       const { texts, stoppedAt } = await this.select({ ...page, afterSeq });
       if (texts.length > 0) await this.#table.add(logId, texts);
       afterSeq = stoppedAt ?? savedSeq;

@@ -36,7 +36,7 @@ export async function hasTable(query: Query, name: "snapshots" | "snapshot_chang
 
 /** Yields the rows of `snapshot_changes` in their order, in pages. */
 export async function* readChanges(query: Query): AsyncGenerator<{ number: number; entries: SnapshotEntry[] }[]> {
-  for (let after: number | undefined = -1; after !== undefined; ) {
+  for (let after: number | undefined = -1; after !== undefined;) {
     const rows: { number: number; body: string }[] = await query(PAGE, [after]);
     if (rows.length > 0) yield rows.map(({ number, body }) => ({ number, entries: JSON.parse(body) }));
     after = rows.at(-1)?.number;

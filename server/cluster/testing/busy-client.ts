@@ -41,7 +41,7 @@ export class BusyClient {
 
   /** Resolves when two more turns are complete, so that one has begun after the call. */
   async progress(): Promise<void> {
-    for (const target = this.#completed + 2; this.#completed < target && this.problems.length === 0; ) await once(this.#news, "news");
+    for (const target = this.#completed + 2; this.#completed < target && this.problems.length === 0;) await once(this.#news, "news");
   }
 
   /** Resolves when the next turn has started. */

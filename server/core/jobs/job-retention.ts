@@ -20,7 +20,7 @@ export async function removeEndedJobs({ storage, logger, now }: JobRetentionOpti
   const until = now() - JOB_RETENTION_MS;
   for (const tenantId of tenantIds) {
     try {
-      for (let removed = STEP; removed === STEP; ) {
+      for (let removed = STEP; removed === STEP;) {
         [removed = 0] = await storage.transact({ kind: "registry", tenantId }, [removeJobsEndedBefore(until, STEP)]);
       }
     } catch (error) {

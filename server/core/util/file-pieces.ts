@@ -7,7 +7,7 @@ const NEWLINE = 0x0a;
 
 /** Reads a part of an open file. Ends early if the file does. */
 export function* readPieces(file: number, size: number, start = 0): Generator<Buffer> {
-  for (let at = 0; at < size; ) {
+  for (let at = 0; at < size;) {
     const piece = Buffer.allocUnsafe(Math.min(PIECE_BYTES, size - at));
     const read = readSync(file, piece, 0, piece.length, start + at);
     if (read === 0) return;

@@ -81,5 +81,5 @@ export function sha256(content: Uint8Array): string {
 
 /** Writes all of a piece. One write to an almost full disk may stop early. */
 export async function writeAt(file: FileHandle, piece: Uint8Array, position: number): Promise<void> {
-  for (let at = 0; at < piece.length; ) at += (await file.write(piece, at, piece.length - at, position + at)).bytesWritten;
+  for (let at = 0; at < piece.length;) at += (await file.write(piece, at, piece.length - at, position + at)).bytesWritten;
 }

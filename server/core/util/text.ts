@@ -45,7 +45,7 @@ export function excerpt(text: string, max: number, length = codePointCount(text)
 export function splitText(text: string, units: number): string[] {
   if (text.length <= units) return [text];
   const pieces: string[] = [];
-  for (let start = 0; start < text.length; ) {
+  for (let start = 0; start < text.length;) {
     let end = Math.min(start + units, text.length);
     if (end < text.length && (text.charCodeAt(end - 1) & 0xfc00) === 0xd800) end--;
     pieces.push(text.slice(start, end));

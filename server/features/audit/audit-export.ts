@@ -43,7 +43,7 @@ async function* exportLines(
   format: Format,
 ): AsyncGenerator<string> {
   const scope = { kind: "audit", userId } as const;
-  for (let start = 0, isAtEnd = false; !isAtEnd; ) {
+  for (let start = 0, isAtEnd = false; !isAtEnd;) {
     const { rows, reached, isComplete } = await reader.read(tenantId, { ...filter, scope, order: "oldest", start, limit: PAGE });
     if (rows.length > 0) yield rows.map((row) => format(toAuditEntry(tenantId, row, false))).join("");
     start = reached;

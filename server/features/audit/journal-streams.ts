@@ -76,7 +76,7 @@ export class JournalStreams {
   /** Sends the entries after a position until the response is closed. Returns the position of the last one. */
   async #deliver(stream: EventStream, entries: StreamedEntries, after: number, closed: AbortSignal): Promise<number> {
     const { tenantId, filter, scope, serialize } = entries;
-    for (let position = after; ; ) {
+    for (let position = after; ;) {
       const options = { ...filter, scope: scope(), order: "oldest", start: position, limit: PAGE } as const;
       const { rows, reached, isComplete } = await this.#reader.read(tenantId, options);
       // The rows may be newer than the end of the caller's access at another gateway.

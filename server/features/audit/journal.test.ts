@@ -24,7 +24,7 @@ async function tenantWith(sessions: number): Promise<TestGateway> {
 
 async function everyPage(gateway: TestGateway, query: string, token = ADA): Promise<JournalEntry[]> {
   const entries: JournalEntry[] = [];
-  for (let cursor = ""; ; ) {
+  for (let cursor = ""; ;) {
     const { items, nextCursor } = await get<JournalPage>(gateway, `/journal?${query}${cursor}`, token);
     entries.push(...items);
     if (nextCursor === null) return entries;

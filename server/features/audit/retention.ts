@@ -50,7 +50,7 @@ export class Retention {
     // Reading the setting may start the configuration store, so do it only if there is an entry that could be old enough.
     if (oldest === undefined || oldest.time >= now() - RETENTION_DAYS.min * DAY_MS) return;
     const until = now() - (await this.#days(tenantId)) * DAY_MS;
-    for (let removed = STEP; removed === STEP; ) {
+    for (let removed = STEP; removed === STEP;) {
       [removed = 0] = await storage.transact(registry, [{ sql: REMOVE_OLDEST, params: [until, JSON.stringify(readerNames)] }]);
     }
   }

@@ -102,7 +102,7 @@ test("pages of events follow the cursor of their epoch in both orders, and end e
   const { epoch } = await room.channel.open();
   const pages = async (request: Partial<RoomsEventsInput>) => {
     const seqs: number[][] = [];
-    for (let cursor: string | null | undefined; cursor !== null; ) {
+    for (let cursor: string | null | undefined; cursor !== null;) {
       const page: RoomEventPage = await readEventPage(
         logs,
         room,

@@ -119,7 +119,7 @@ export class RoomLogs implements RoomStorage {
     const page = { logId: definition.logId, afterSeq: 0, isNewestFirst: true, maxCount: BATCH_EVENTS, maxBytes: LIMITS.eventsPageBytes };
     const found: string[] = [];
     let bytes = 0;
-    for (let untilSeq = Number.MAX_SAFE_INTEGER; untilSeq > 0 && bytes < LIMITS.roomHistoryBytes; ) {
+    for (let untilSeq = Number.MAX_SAFE_INTEGER; untilSeq > 0 && bytes < LIMITS.roomHistoryBytes;) {
       const { texts, stoppedAt } = await this.select({ ...page, untilSeq });
       for (const json of texts) {
         const event = definitionOf(definition, headOf(json).name);

@@ -115,7 +115,7 @@ test("events are read in pages in both orders, and as a stream that resumes", as
   for (const _ of [1, 2]) expect((await send("a", { "idempotency-key": "k" })).body["seq"]).toBe(5);
   const pages = async (query: string) => {
     const seqs: number[][] = [];
-    for (let cursor: string | null = ""; cursor !== null; ) {
+    for (let cursor: string | null = ""; cursor !== null;) {
       const { items, nextCursor } = await gateway.page(VIEWER, "lobby", `?limit=2&${query}${cursor && `&cursor=${cursor}`}`);
       seqs.push(items.map(({ seq }) => seq));
       cursor = nextCursor;

@@ -20,7 +20,7 @@ test("a listing has each result once, while results are renamed, deleted and add
   const ids: string[] = [];
   for (let count = 0; count < 7; count++) ids.push(await client.createSession("echo", { name: `Walnuts ${count}` }));
   const listed: string[] = [];
-  for (let cursor: string | null = ""; cursor !== null; ) {
+  for (let cursor: string | null = ""; cursor !== null;) {
     const page: SearchPage = await search("walnut", { type: "session", limit: "2", ...(cursor === "" ? {} : { cursor }) });
     listed.push(...page.items.map(({ sessionId }) => sessionId ?? ""));
     expect(listed.length).toBeLessThanOrEqual(ids.length);

@@ -114,7 +114,7 @@ test("fifty writers that count by compare and swap lose no update", async () => 
   const write = async (at: number) => {
     const caller = newCaller(`user-${at}`);
     const by = at % 2 === 0 ? service : other;
-    for (let done = 0; done < 2; ) {
+    for (let done = 0; done < 2;) {
       const { value, version } = await by.get(count, caller);
       const result = await by
         .set({ ...count, value: (value as number) + 1, cas: version }, caller)

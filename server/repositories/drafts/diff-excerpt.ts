@@ -67,7 +67,7 @@ function patchOf(git: Git, from: string, to: string, paths: readonly string[]): 
 /** Shortens the largest files of a patch until it fits, and removes what looks like a secret. Pure. */
 export function sharedExcerpt(patch: Buffer): string {
   const parts: string[] = [];
-  for (let start = 0; start < patch.length; ) {
+  for (let start = 0; start < patch.length;) {
     const end = patch.indexOf("\ndiff --git ", start) + 1 || patch.length;
     parts.push(decodeLines(patch.subarray(start, Math.min(end, start + EXCERPT_UNITS))));
     start = end;

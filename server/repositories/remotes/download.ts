@@ -89,7 +89,7 @@ async function limitSize(folder: string, maxBytes: number): Promise<SizeLimit> {
 
 /** Aborts when a folder has grown too large. */
 async function watchSize(size: SizeLimit, tooLarge: AbortController, stop: AbortSignal): Promise<void> {
-  for (let pause = MEASURE_MS; !stop.aborted; ) {
+  for (let pause = MEASURE_MS; !stop.aborted;) {
     await delay(pause, undefined, { signal: stop }).catch(() => undefined);
     const begun = performance.now();
     if (!stop.aborted && (await size.isExceeded())) return tooLarge.abort();

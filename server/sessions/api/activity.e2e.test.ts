@@ -190,7 +190,7 @@ test("over HTTP the sessions at work are listed in pages and streamed", async ()
   const list = async (query: string) => (await (await gateway.request("GET", `/api/v1/activity${query}`)).json()) as Page;
   expect((await list("?waiting=true")).items.map(({ session }) => session.name)).toEqual(["b"]);
   const names: string[] = [];
-  for (let query = "?limit=2"; query !== ""; ) {
+  for (let query = "?limit=2"; query !== "";) {
     const { items, nextCursor } = await list(query);
     names.push(...items.map(({ session }) => session.name));
     query = nextCursor === null ? "" : `?limit=2&cursor=${nextCursor}`;

@@ -60,7 +60,7 @@ test("sessions are found by words of their names, in pages and in their tenant o
   for (const name of ["Überprüfe den Login", "Login-Test", "Something else", "login again"]) await ada.createSession("echo", { name });
   await eve.createSession("echo", { name: "login of umbrella" });
   const names: string[] = [];
-  for (let cursor: string | null | undefined; cursor !== null; ) {
+  for (let cursor: string | null | undefined; cursor !== null;) {
     const page = await ada.request({ type: "list_sessions", query: "LOGIN", limit: 2, ...(cursor ? { cursor } : {}) }, "session_list");
     names.push(...page.sessions.map(({ name }) => name));
     cursor = page.nextCursor;

@@ -277,7 +277,7 @@ async function lastLines(output: Readable, onLine: GitCall["onLine"]): Promise<s
 export function splitBytes(bytes: Buffer, separator: "\0" | "\n"): Buffer[] {
   const parts: Buffer[] = [];
   const byte = separator.charCodeAt(0);
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const found = bytes.indexOf(byte, start);
     const end = found === -1 ? bytes.length : found;
     parts.push(bytes.subarray(start, end));

@@ -68,7 +68,7 @@ async function parseBatch(source: AsyncIterator<Buffer> | Iterator<Buffer>, coun
     return line;
   };
   async function* readBytes(size: number): AsyncGenerator<Buffer> {
-    for (let left = size; left > 0; ) {
+    for (let left = size; left > 0;) {
       if (rest.length === 0) await readMore();
       const piece = rest.subarray(0, left);
       rest = rest.subarray(piece.length);

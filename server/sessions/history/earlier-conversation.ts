@@ -82,7 +82,7 @@ export class EarlierConversation implements Conversation {
     const newest: EarlierMessage[] = [];
     const start = await startOfConversation(query);
     let bytes = 0;
-    for (let before: number | null = await endOfConversation(query); before !== null && bytes <= maxBytes; ) {
+    for (let before: number | null = await endOfConversation(query); before !== null && bytes <= maxBytes;) {
       const { messages, nextBeforeSeq } = await readHistoryBefore(query, before, PAGE_MESSAGES);
       for (const { separatedText, ...message } of messages.reverse()) {
         if (message.seq < start) return newest;
@@ -143,7 +143,7 @@ interface ConversationRow {
 async function readConversationEvents(query: Query, afterSeq: number, beforeSeq: number, maxBytes: number): Promise<ConversationEvent[]> {
   const pages: ConversationEvent[][] = [];
   let room = maxBytes;
-  for (let before = beforeSeq; room > 0; ) {
+  for (let before = beforeSeq; room > 0;) {
     const rows = await query<ConversationRow>(CONVERSATION_EVENTS, [afterSeq, before, room]);
     pages.push(rows.map(({ seq, json }) => ({ ...(JSON.parse(json) as ConversationEvent), seq })));
     const [oldest] = rows;

@@ -22,7 +22,7 @@ export async function* exportJsonLines(
   session: SessionRef,
   storage: Pick<Storage, "layout" | "files">,
 ): AsyncGenerator<string> {
-  for (let after = 0; ; ) {
+  for (let after = 0; ;) {
     const { texts, reached, hasMore } = await history.eventTexts(session, after, PAGE_EVENTS);
     let lines = "";
     for (const text of texts) {
@@ -52,7 +52,7 @@ export async function* exportMarkdown(
   tenantId: string,
 ): AsyncGenerator<string> {
   yield `# ${lineText(name)}\n`;
-  for (let after = 0; ; ) {
+  for (let after = 0; ;) {
     const messages = await history.messagesAfter(session, after, PAGE_MESSAGES);
     const last = messages[PAGE_MESSAGES - 1];
     const starts = await history.conversationStarts(session, { afterSeq: after, untilSeq: last?.seq ?? session.log.committedSeq });

@@ -8,8 +8,7 @@ import type { SessionRecord } from "../session-record.ts";
 
 /** A change of a session that can end its landing. */
 export type Intervention =
-  | Extract<DurableEventBody, { type: "turn_started" | "steered" | "session_rewound" }>
-  | { readonly type: "archived" };
+  Extract<DurableEventBody, { type: "turn_started" | "steered" | "session_rewound" }> | { readonly type: "archived" };
 
 /** Applies the events of a session to its record. */
 export class SessionProjection {

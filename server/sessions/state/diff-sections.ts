@@ -71,7 +71,7 @@ export function diffSections(oldText: string, newText: string, room: number): Di
 /** The last item has only the common end. What follows `maxCount` changes counts as one. */
 function findChanges(oldText: string, newText: string, maxCount: number): Change[] {
   const changes: Change[] = [];
-  for (let [before, after] = [oldText, newText]; ; ) {
+  for (let [before, after] = [oldText, newText]; ;) {
     const start = commonLength(before, after, "start");
     const common = before.slice(0, start);
     [before, after] = [before.slice(start), after.slice(start)];

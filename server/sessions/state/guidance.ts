@@ -26,8 +26,7 @@ export interface TurnGuidance {
 
 /** The fields of an event that concern guidance. */
 export type GuidanceEvent =
-  | Pick<Steered, "type" | keyof Piece>
-  | { readonly type: Exclude<DurableEvent["type"], "steered">; readonly previous?: unknown };
+  Pick<Steered, "type" | keyof Piece> | { readonly type: Exclude<DurableEvent["type"], "steered">; readonly previous?: unknown };
 
 export const NO_GUIDANCE: TurnGuidance = { pieces: [], inPrompt: 0, beforeStep: 0, taken: 0 };
 

@@ -222,7 +222,7 @@ export class AcpSession implements Subscriber {
     const first = await history.turnStartAt(session, cursor);
     if (first === null) return;
     const { id: logId } = session.record;
-    for (let afterSeq = first - 1; afterSeq < cursor && !this.#isClosed; ) {
+    for (let afterSeq = first - 1; afterSeq < cursor && !this.#isClosed;) {
       const page = await events.events({ logId, afterSeq, untilSeq: cursor, maxBytes: PAGE_BYTES, maxCount: PAGE_EVENTS });
       if (page.count === 0) return;
       const { buffer, byteOffset, byteLength } = page.frames;

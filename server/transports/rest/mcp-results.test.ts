@@ -29,7 +29,7 @@ test.each(
   expect([note, restored.status]).toEqual([expect.stringContaining("next"), "completed"]);
   for (const cut of truncated as { field: string; next: Next }[]) {
     let rest = "";
-    for (let { next } = cut; next !== null; ) {
+    for (let { next } = cut; next !== null;) {
       const part = received(readRange(body, next.range, {}));
       expect(part.content.isWellFormed()).toBe(true);
       rest += part.content;

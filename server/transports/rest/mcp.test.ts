@@ -121,7 +121,7 @@ test("long answers, files and lists arrive in parts, and reading on runs nothing
   const given = { sessionId, text };
   const restOf = async (name: string, first: object, { truncated }: { truncated: { next: object }[] }) => {
     let rest = "";
-    for (let next = truncated[0]?.next; next; ) {
+    for (let next = truncated[0]?.next; next;) {
       const part = await call(name, { ...first, ...next });
       rest += part.content;
       next = part.next;

@@ -84,7 +84,7 @@ export function useEntries(request: AuditRequest): Entries {
 
 /** Loads the next page that has entries. */
 async function nextPage(request: AuditRequest, cursor: string | null, signal?: AbortSignal) {
-  for (let next = cursor; ; ) {
+  for (let next = cursor; ;) {
     const input = { ...request, limit: PAGE, ...(next === null ? {} : { cursor: next }) };
     const { items, nextCursor } = (await rest.audit.list(input, signal === undefined ? {} : { signal })).body;
     if (items.length > 0 || nextCursor === null) return { items, cursor: nextCursor };

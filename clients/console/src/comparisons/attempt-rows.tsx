@@ -33,8 +33,7 @@ const MAX_CHANGED_TEST_NAMES = 5;
 
 /** A dialog that a row opens. */
 export type AttemptTask =
-  | { readonly name: "output"; readonly runs: readonly TestRun[] }
-  | { readonly name: "keep" | "feedback"; readonly attempt: Attempt };
+  { readonly name: "output"; readonly runs: readonly TestRun[] } | { readonly name: "keep" | "feedback"; readonly attempt: Attempt };
 
 interface AttemptRowsProps {
   readonly comparison: Comparison;

@@ -53,7 +53,7 @@ export async function loadContent(sessionId: string, path: string, known: Conten
 async function readStart({ body }: Response, maxBytes: number): Promise<Blob> {
   const pieces: BlobPart[] = [];
   const reader = body?.getReader();
-  for (let size = 0; reader !== undefined && size <= maxBytes; ) {
+  for (let size = 0; reader !== undefined && size <= maxBytes;) {
     const { done, value } = await reader.read();
     if (done) break;
     pieces.push(value);

@@ -161,7 +161,7 @@ export class ConfigClient {
   /** Lists all entries of a scope, sorted by key. @throws ConfigError */
   async list(params: ListParams): Promise<ConfigListing> {
     const { items, revision, nextCursor } = await this.#call("config/list", params);
-    for (let cursor = nextCursor; cursor !== undefined; ) {
+    for (let cursor = nextCursor; cursor !== undefined;) {
       const page = await this.#call("config/list", { ...params, cursor });
       items.push(...page.items);
       cursor = page.nextCursor;

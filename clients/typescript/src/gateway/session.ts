@@ -320,7 +320,7 @@ type HistorySource = Pick<GatewayMethods, "getHistory">;
  * @throws GatewayError, ConnectionLostError, RequestTimeoutError
  */
 async function findTurnStart(log: HistorySource, sessionId: string, turnId: string): Promise<number | null> {
-  for (let beforeSeq: number | null | undefined; beforeSeq !== null; ) {
+  for (let beforeSeq: number | null | undefined; beforeSeq !== null;) {
     const { messages, nextBeforeSeq } = await log.getHistory({ sessionId, ...(beforeSeq === undefined ? {} : { beforeSeq }) });
     const start = messages.find((message) => message.turnId === turnId && message.role === "user");
     if (start !== undefined) return start.seq;

@@ -60,11 +60,7 @@ import type {
 
 /** An event that changes a view: an event of the log, the state at a join, a replaced log, or a change of the turn queue. */
 export type ViewEvent =
-  | DurableEvent
-  | StateSnapshot
-  | { readonly type: "reset"; readonly snapshot: StateSnapshot }
-  | TurnQueued
-  | QueueState;
+  DurableEvent | StateSnapshot | { readonly type: "reset"; readonly snapshot: StateSnapshot } | TurnQueued | QueueState;
 
 /** The whole turn queue, for example `queuedTurns` of a session that was joined again after a reconnect. */
 export interface QueueState {

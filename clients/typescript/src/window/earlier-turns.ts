@@ -57,7 +57,7 @@ export class EarlierTurns {
     const { turns, from } = await this.#find(view);
     const oldest = from > 1 ? [...turns.keys()].at(-1) : undefined;
     let events: DurableEvent[] = [];
-    for (let end = view.firstSeq; end > from; ) {
+    for (let end = view.firstSeq; end > from;) {
       const page = await this.#readPage(Math.max(from, end - PAGE), end);
       events = [...page, ...events];
       end -= page.length;

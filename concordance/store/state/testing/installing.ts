@@ -18,7 +18,7 @@ for (let index = (sender.saved?.index ?? 0) + 1; index < 900; index += 1) {
   if (index % 10 !== 0) continue;
   const at = processPlace(index);
   await sender.state.checkpoint(at);
-  for (let offset = 0, done = false; !done; ) {
+  for (let offset = 0, done = false; !done;) {
     const chunk = await sender.state.readChunk(index, offset, 20_000);
     if (chunk === null) throw new Error("The snapshot is not kept.");
     const { valid, nextOffset } = await receiver.state.receiveChunk(at, offset, chunk.data, chunk.done);

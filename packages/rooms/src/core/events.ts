@@ -46,7 +46,7 @@ export class EventFormat {
   /** Finds the events in a sequence of text frames. */
   spans(frames: Buffer): EventSpan[] {
     const spans: EventSpan[] = [];
-    for (let frame = 0; frame < frames.length; ) {
+    for (let frame = 0; frame < frames.length;) {
       const { start, end } = frameAt(frames, frame);
       const seqAt = start + this.#headBytes;
       const seqEnd = frames.indexOf(COMMA, seqAt);

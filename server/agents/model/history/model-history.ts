@@ -97,7 +97,7 @@ export class ModelHistory {
   async #chain(last: NonNullable<Start["previous"]>, lastRecords: readonly TurnRecord[]): Promise<TurnRecord[] | null> {
     const loaded = new Map<string, readonly TurnRecord[]>();
     const turns: TurnRecord[][] = [];
-    for (let link: Start["previous"] = last; link !== null; ) {
+    for (let link: Start["previous"] = last; link !== null;) {
       const stored: readonly TurnRecord[] = link === last ? lastRecords : await this.#read(link.turnId);
       const [start] = stored;
       if (start?.type !== "start" || stored.length < link.records || loaded.has(link.turnId)) return null;

@@ -108,7 +108,7 @@ function sendSnapshot() {
   const suffix = changed.map(([mode, isSet]) => `\x1b[?${mode}${isSet ? "h" : "l"}`).join("");
   const fits = (data) => Buffer.byteLength(JSON.stringify(data)) <= limits.snapshotBytes;
   let data = serializer.serialize();
-  for (let scrollback = limits.scrollback; scrollback > 0 && !fits(data); ) {
+  for (let scrollback = limits.scrollback; scrollback > 0 && !fits(data);) {
     scrollback >>= 2;
     data = serializer.serialize({ scrollback });
   }

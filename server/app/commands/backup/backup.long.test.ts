@@ -27,7 +27,7 @@ function request(url: string, method: string, path: string, body?: object, token
 /** Reads all pages of a list. */
 async function listOf<Item>(url: string, path: string): Promise<Item[]> {
   const all: Item[] = [];
-  for (let query = ""; ; ) {
+  for (let query = ""; ;) {
     const page = (await (await request(url, "GET", `${path}?limit=100${query}`)).json()) as { items: Item[]; nextCursor: string | null };
     all.push(...page.items);
     if (page.nextCursor === null) return all;

@@ -54,7 +54,7 @@ export class PendingLog {
     const end = withDatabase(copy, (database) => {
       // @reads events: those of a copy, which no store has open.
       const read = database.prepare("SELECT json FROM events WHERE seq > ? ORDER BY seq LIMIT ?").pluck();
-      for (let seq = lastSeq; ; ) {
+      for (let seq = lastSeq; ;) {
         const texts = read.all(seq, EVENTS_IN_BATCH) as string[];
         if (texts.length === 0) return Number(database.prepare("SELECT last_seq FROM session").pluck().get() ?? 0);
         appendFileSync(this.file, encodeBatch([{ kind: SECTION.events, tenantId, logId, firstSeq: seq + 1, texts }]).bytes);

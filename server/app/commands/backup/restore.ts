@@ -242,7 +242,7 @@ async function writeSparseFile(location: Buffer, content: AsyncIterable<Buffer>)
     let size = 0;
     for await (const piece of content) {
       const isHole = piece.equals(ZEROS.subarray(0, piece.length));
-      for (let written = 0; !isHole && written < piece.length; ) written += writeSync(file, piece, written, undefined, size + written);
+      for (let written = 0; !isHole && written < piece.length;) written += writeSync(file, piece, written, undefined, size + written);
       size += piece.length;
     }
     ftruncateSync(file, size);

@@ -117,7 +117,7 @@ function isRecent({ ctimeMs }: Stats): boolean {
 }
 
 async function* piecesOf(file: number, size: number): AsyncGenerator<Buffer> {
-  for (let at = 0; at < size; ) {
+  for (let at = 0; at < size;) {
     const piece = Buffer.allocUnsafe(Math.min(PIECE_BYTES, size - at));
     const length = size <= PIECE_BYTES ? readSync(file, piece) : (await readPiece(file, piece, 0, piece.length, null)).bytesRead;
     if (length === 0) return;

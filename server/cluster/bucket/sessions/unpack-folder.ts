@@ -68,7 +68,7 @@ async function writeChunks({ reader, manifest, folder }: Unpacking, entries: Ent
     if (runs?.length === 0) writeAt(locate(folder, path), Buffer.alloc(0), 0);
     let position = 0;
     for (const [first, count] of runs ?? []) {
-      for (let chunk = first; chunk < first + count; ) {
+      for (let chunk = first; chunk < first + count;) {
         const { frame, parts } = uses[frameOfChunk[chunk] as number] as (typeof uses)[number];
         const end = Math.min(frame.end, first + count);
         const bytes = manifest.bytesBetween(chunk, end);
@@ -106,7 +106,7 @@ async function writeObjects({ folder, mirror }: Unpacking, entries: Entries): Pr
 function writeAt(location: string | Buffer, bytes: Buffer, position: number): void {
   const file = openSync(location, constants.O_WRONLY | constants.O_CREAT | constants.O_NOFOLLOW, 0o600);
   try {
-    for (let at = 0; at < bytes.length; ) at += writeSync(file, bytes, at, bytes.length - at, position + at);
+    for (let at = 0; at < bytes.length;) at += writeSync(file, bytes, at, bytes.length - at, position + at);
   } finally {
     closeSync(file);
   }

@@ -4,8 +4,7 @@ import { join, resolve } from "node:path";
 
 /** The data folder; for a gateway of a cluster, the folder of its databases and the folder that all gateways share. */
 export type Folders =
-  | string
-  | { readonly root: string; readonly shared: { readonly root: string; readonly gatewayId: string; readonly isCopy?: boolean } };
+  string | { readonly root: string; readonly shared: { readonly root: string; readonly gatewayId: string; readonly isCopy?: boolean } };
 
 /** File in the shared folder with the ID of its cluster. */
 export const CLUSTER_FILE = "cluster-id";

@@ -44,7 +44,7 @@ export function recordedEvents(sections: readonly Section[]): DurableEvent[] {
   const events: DurableEvent[] = [];
   for (const { kind, payload } of sections) {
     if (kind !== SECTION.events) continue;
-    for (let offset = 0; offset < payload.length; ) {
+    for (let offset = 0; offset < payload.length;) {
       const { start, end } = frameAt(payload, offset);
       offset = end;
       if (isRecorded(typeAt(payload, start, end))) events.push(JSON.parse(payload.toString("utf8", start, end)) as DurableEvent);
@@ -56,7 +56,7 @@ export function recordedEvents(sections: readonly Section[]): DurableEvent[] {
 /** Whether a section changes more in the registry than the last sequence number and the time of the last update. */
 export function concernsRegistry({ kind, payload }: Section): boolean {
   if (kind !== SECTION.events) return true;
-  for (let offset = 0; offset < payload.length; ) {
+  for (let offset = 0; offset < payload.length;) {
     const { start, end } = frameAt(payload, offset);
     offset = end;
     const type = typeAt(payload, start, end);

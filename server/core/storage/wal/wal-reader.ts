@@ -111,7 +111,7 @@ export class WalReader {
     if (to <= offset) return;
     const file = openSync(join(this.#folder, segmentName(segment)), "r");
     try {
-      for (let size = READ_BYTES; offset < to; ) {
+      for (let size = READ_BYTES; offset < to;) {
         const piece = Buffer.allocUnsafeSlow(Math.min(size, to - offset));
         const length = readSync(file, piece, 0, piece.length, offset);
         const decoded = decodeBatches(piece.subarray(0, length));

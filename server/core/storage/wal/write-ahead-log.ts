@@ -105,7 +105,7 @@ export class WriteAheadLog {
 
   async #write(bytes: Buffer, mustSync: boolean): Promise<void> {
     try {
-      for (let written = 0; written < bytes.length; ) {
+      for (let written = 0; written < bytes.length;) {
         const rest = [bytes, written, bytes.length - written, this.#offset + written] as const;
         const start = performance.now();
         const isDirect = this.#direct.permits(bytes.length, start);

@@ -35,7 +35,7 @@ export function reviewRuns(parts: ReviewParts, reviews: Reviews): ReviewRun {
     },
   );
   const ended = async (key: ReviewKey & { sessionId: string }, signal: AbortSignal): Promise<StoredReview | null> => {
-    for (let afterSeq = 0; !signal.aborted; ) {
+    for (let afterSeq = 0; !signal.aborted;) {
       const review = await store.read(key);
       if (review === null || ENDED_STATES.includes(review.state)) return review;
       afterSeq = await sessions.background

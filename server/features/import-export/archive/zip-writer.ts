@@ -165,7 +165,7 @@ export class ZipWriter {
   }
 
   #writeAt(offset: number, bytes: Buffer): void {
-    for (let at = 0; at < bytes.length; ) at += writeSync(this.#file, bytes, at, bytes.length - at, offset + at);
+    for (let at = 0; at < bytes.length;) at += writeSync(this.#file, bytes, at, bytes.length - at, offset + at);
   }
 }
 

@@ -149,7 +149,7 @@ export class LinearConnection {
     filter: unknown,
   ): Promise<{ readonly id?: string; readonly issue?: { readonly id: string } | null }[]> {
     const nodes = [];
-    for (let after: string | null = null; ; ) {
+    for (let after: string | null = null; ;) {
       const { found }: LinearData = await this.#api.ask(QUERIES[kind], { filter, after });
       nodes.push(...found.nodes);
       if (!found.pageInfo.hasNextPage) return nodes;

@@ -54,7 +54,7 @@ function elementText(element: RichElement): string {
 /** Divides a text at the ends of lines or words, if it has any. */
 function divided(text: string): string[] {
   const parts: string[] = [];
-  for (let rest = text; rest !== ""; ) {
+  for (let rest = text; rest !== "";) {
     const fitting = rest.slice(0, fittingLength(rest));
     const gap = [fitting.lastIndexOf("\n"), fitting.lastIndexOf(" ")].find((index) => index > fitting.length / 2);
     const end = fitting === rest || gap === undefined ? fitting.length : gap + 1;

@@ -124,7 +124,7 @@ export class InboxStore {
 
   /** Removes old items. */
   async removeBefore(tenantId: string, time: number): Promise<void> {
-    for (let removed = STEP; removed === STEP; ) [removed = 0] = await this.#transact(tenantId, [{ sql: REMOVE, params: [time] }]);
+    for (let removed = STEP; removed === STEP;) [removed = 0] = await this.#transact(tenantId, [{ sql: REMOVE, params: [time] }]);
   }
 
   #query(tenantId: string, sql: string, params: readonly SqlValue[]): Promise<Row[]> {

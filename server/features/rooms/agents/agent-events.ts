@@ -15,7 +15,7 @@ export async function* readLog(
 ): AsyncGenerator<RoomEvent[]> {
   const { logId, events } = channel;
   if (afterSeq < untilSeq) await events.applyWal({ logId });
-  for (let seq = afterSeq; seq < untilSeq; ) {
+  for (let seq = afterSeq; seq < untilSeq;) {
     const page = await events.events({ logId, afterSeq: seq, untilSeq, ...PAGE });
     if (page.lastSeq <= seq) throw new Error(`The log of the room ends at ${seq}, before ${untilSeq}.`);
     const frames = Buffer.from(page.frames.buffer, page.frames.byteOffset, page.frames.byteLength);

@@ -43,7 +43,7 @@ export function foldWord(word: string): string {
 export function wordsOf(text: string): Word[] {
   const words: Word[] = [];
   const longest = NOT_ASCII.test(text) ? MAX_REPEATED : text.length;
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const start = at;
     while (at < text.length && isAlphanumeric(text.charCodeAt(at))) at++;
     // Most words are ASCII, for which the pattern is several times slower.

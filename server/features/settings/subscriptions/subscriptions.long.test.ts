@@ -32,7 +32,7 @@ test("100 subscribers of two gateways have each of thousands of changes once and
   const BATCH = 50;
   const seen = subscribers[0] as TestCaller;
   let isKilled: Promise<void> | null = null;
-  for (let from = 0; from < CHANGES; ) {
+  for (let from = 0; from < CHANGES;) {
     if (from >= CHANGES / 2) isKilled ??= leader.end("SIGKILL");
     const { service } = gateways[(from / BATCH) % 2] as (typeof gateways)[0];
     // Each key is written with the version that is due: whatever is not known to be done can be tried again.

@@ -54,7 +54,7 @@ test("repositories are found by their names, page by page, and asked for only on
   github.listed.push(...[...names, "website"].map(found));
   const list = (query: string) => call<{ items: GithubRepository[]; nextCursor: string | null }>("GET", `/github/repositories?${query}`);
   const collected: string[] = [];
-  for (let cursor: string | null = ""; cursor !== null; ) {
+  for (let cursor: string | null = ""; cursor !== null;) {
     const { body } = await list(`limit=70${cursor && `&cursor=${cursor}`}`);
     expect(modelValidator("GithubRepositoryPage")(body)).toBe(true);
     collected.push(...body.items.map(({ name }) => name));

@@ -92,6 +92,7 @@ function toThread(kind: string, found: Comment): HostedThread {
 /** @param submittedAt time of its review, before which a comment was only a draft */
 function toComment(comment: Comment, submittedAt = comment.submitted_at ?? ""): HostedThread["comments"][number] {
   const { user, body, created_at: writtenAt = "" } = comment;
+  // biome-ignore lint/complexity/useMathMinMax: the times are strings
   const createdAt = submittedAt > writtenAt ? submittedAt : writtenAt;
   return { author: user?.login ?? "ghost", body: body ?? "", createdAt, ...(user?.type === "Bot" && { isBot: true }) };
 }

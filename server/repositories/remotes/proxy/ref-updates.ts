@@ -43,7 +43,7 @@ const SHALLOW = /^shallow [0-9a-f]{40}\n?$/;
  */
 export function parsePushCommands(bytes: Buffer): Omit<ReceivedPush, "body"> | null {
   const [updates, capabilities]: [RefUpdate[], string[]] = [[], []];
-  for (let offset = 0; offset < MAX_COMMAND_BYTES; ) {
+  for (let offset = 0; offset < MAX_COMMAND_BYTES;) {
     if (offset + LENGTH_BYTES > bytes.length) return null;
     const field = bytes.toString("latin1", offset, offset + LENGTH_BYTES);
     if (field === "0000") return { updates, capabilities, commandBytes: offset + LENGTH_BYTES };
@@ -117,7 +117,7 @@ export function isDeletion({ commit }: RefUpdate): boolean {
 /** Returns the data of the complete lines before the first flush. */
 function packetsOf(bytes: Buffer): Buffer[] {
   const packets: Buffer[] = [];
-  for (let offset = 0; ; ) {
+  for (let offset = 0; ;) {
     const length = Number.parseInt(bytes.toString("latin1", offset, offset + LENGTH_BYTES), 16);
     if (!(length >= LENGTH_BYTES) || offset + length > bytes.length) return packets;
     packets.push(bytes.subarray(offset + LENGTH_BYTES, offset + length));

@@ -36,7 +36,7 @@ export async function readChoices(
   const start = stored?.epoch === until.epoch && stored.seq <= until.seq ? stored : { seq: 0, choices: NO_CHOICES };
   const query = await upToDateQuery(storage, sessionId);
   let { seq, choices } = start;
-  for (let hasMore = true; hasMore; ) {
+  for (let hasMore = true; hasMore;) {
     const rows = await query<{ json: string }>(EVENTS, [seq, until.seq, PAGE_EVENTS]);
     for (const { json } of rows) {
       const event = JSON.parse(json) as ChoiceEvent;

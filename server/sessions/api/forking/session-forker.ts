@@ -266,7 +266,7 @@ export class SessionForker {
     log: SessionLog,
   ): Promise<ReadTurn | null> {
     const copied = new ForkedLog();
-    for (let after = 0; after < untilSeq; ) {
+    for (let after = 0; after < untilSeq;) {
       const { texts, reached } = await this.#options.history.eventTexts(source, after, Math.min(PAGE_EVENTS, untilSeq - after));
       for (const text of texts) {
         copied.add(JSON.parse(text) as DurableEvent);

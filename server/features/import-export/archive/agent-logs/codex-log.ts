@@ -166,7 +166,7 @@ export class CodexReader implements LogReader {
   }
 
   #rewind(turns: unknown): void {
-    for (let left = typeof turns === "number" ? turns : 0; left > 0 && this.#messages.length > 0; ) {
+    for (let left = typeof turns === "number" ? turns : 0; left > 0 && this.#messages.length > 0;) {
       if (this.#messages.pop()?.side === "user") left--;
       this.#omit(OMITTED.branches);
     }
