@@ -40,11 +40,15 @@ const DEFAULT_TEST_PATHS: readonly string[] = [
  * Unlike in git, `!` can therefore exclude a file of an included folder. Without patterns, those of common layouts apply.
  */
 export function testPathMatcher(testPaths: readonly string[] = []): (path: string) => boolean {
-  const patterns = (testPaths.length > 0 ? testPaths : DEFAULT_TEST_PATHS).map((line) => ({
-    isNegated: line.startsWith("!"),
+  // Neighbours of the same sign share a matcher, because each one walks the folders of a path.
+  const groups: { isNegated: boolean; lines: string[] }[] = [];
+  for (const line of testPaths.length > 0 ? testPaths : DEFAULT_TEST_PATHS) {
+    const isNegated = line.startsWith("!");
+    if (groups.at(-1)?.isNegated !== isNegated) groups.push({ isNegated, lines: [] });
     // Without the negation, after which `#` and `!` are ordinary characters.
-    matcher: compilePatterns([toBytePath(line.replace(/^!(?=[#!])/, "\\").replace(/^!/, ""))]),
-  }));
+    groups.at(-1)?.lines.push(line.replace(/^!(?=[#!])/, "\\").replace(/^!/, ""));
+  }
+  const patterns = groups.map(({ isNegated, lines }) => ({ isNegated, matcher: compilePatterns(lines.map((line) => toBytePath(line))) }));
   return (path) => {
     const bytes = toBytePath(path);
     return patterns.findLast(({ matcher }) => matcher.ignores(bytes))?.isNegated === false;
