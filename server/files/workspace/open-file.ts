@@ -8,10 +8,19 @@ const PIECE_BYTES = 256 * 1024;
 const BLOCK_BYTES = 512;
 /** Maximum size of the holes of a file that is read to its end. Creating a terabyte of them takes no time and no space. */
 const MAX_HOLE_BYTES = 1024 ** 3;
+/** Time by which the times of files can lag behind the clock, in ms. */
+export const CLOCK_LAG_MS = 20;
+/** The same for file systems that store whole seconds. */
+const COARSE_CLOCK_LAG_MS = 2000 + CLOCK_LAG_MS;
 
 /** Returns a text that changes when a file is written or replaced. Programs can set `mtimeMs`, but not `ctimeMs`. */
 export function stampOf({ ino, size, mtimeMs, ctimeMs }: Stats): string {
   return `${ino} ${size} ${mtimeMs} ${ctimeMs}`;
+}
+
+/** Whether a further change of an entry would give it another time. */
+export function isSettled({ ctimeMs }: Stats): boolean {
+  return Date.now() - ctimeMs > (ctimeMs % 1000 === 0 ? COARSE_CLOCK_LAG_MS : CLOCK_LAG_MS);
 }
 
 /** A regular file that another process may change while it is read. Reading ends at the size that it had when it was opened. */

@@ -3,9 +3,8 @@ import { join } from "node:path";
 import { LRUCache } from "lru-cache";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { readIfExists } from "../../core/util/files.ts";
-import { stampOf } from "../../files/workspace/open-file.ts";
+import { isSettled, stampOf } from "../../files/workspace/open-file.ts";
 import { Git, gitFailure } from "../../sessions/git/git.ts";
-import { isSettled } from "../../sessions/git/work-tree.ts";
 import type { FolderAccess } from "./folder-access.ts";
 
 const FACTS = ["--is-shallow-repository", "--show-object-format", "--is-inside-work-tree", "--git-dir", "--git-common-dir"];

@@ -1,10 +1,9 @@
 import { hash } from "node:crypto";
 import { stat } from "node:fs/promises";
 import { LRUCache } from "lru-cache";
-import { stampOf } from "../../files/workspace/open-file.ts";
+import { isSettled, stampOf } from "../../files/workspace/open-file.ts";
 import { OBJECT_ID } from "./checkpoint.ts";
 import type { Git } from "./git.ts";
-import { isSettled } from "./work-tree.ts";
 
 const MAX_OUTPUTS = 2000;
 const MAX_BYTES = 4 * 1024 * 1024;

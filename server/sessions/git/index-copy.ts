@@ -3,13 +3,14 @@ import { link, lutimes } from "node:fs/promises";
 import { join } from "node:path";
 import { deflateSync } from "node:zlib";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
+import { CLOCK_LAG_MS } from "../../files/workspace/open-file.ts";
 import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { readInside, withEntry, withFolder } from "../../files/workspace/workspace-path.ts";
 import { encodeCommit, type GitObject, OBJECT_ID } from "./checkpoint.ts";
 import { expectSuccess, type Git, GitError } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
 import { writeConflicts } from "./merge-state.ts";
-import { CLOCK_LAG_MS, fields, hiddenFiles, MAX_COPIED_BYTES, OWN_GIT, stampOf, updateIndex } from "./work-tree.ts";
+import { fields, hiddenFiles, MAX_COPIED_BYTES, OWN_GIT, stampOf, updateIndex } from "./work-tree.ts";
 
 /* `git` is that of `openWorkTree`. */
 

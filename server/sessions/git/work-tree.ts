@@ -6,6 +6,7 @@ import { LIMITS } from "../../../generated/gateway/limits.ts";
 import type { SkippedPath } from "../../../generated/gateway/types.ts";
 import { pathBytes, pathText } from "../../core/util/byte-path.ts";
 import { ownerMayRead } from "../../files/workspace/file-mode.ts";
+import { isSettled } from "../../files/workspace/open-file.ts";
 import { foldCase, Spellings } from "../../files/workspace/spellings.ts";
 import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { nullIfOutside, readInside, withFolder } from "../../files/workspace/workspace-path.ts";
@@ -21,10 +22,6 @@ export const OWN_GIT = "git";
 export const MAX_COPIED_BYTES = 512 * 1024 * 1024;
 /** File by which the gateway records that it has set up Git LFS in a clone. */
 export const LARGE_FILES_MARK = ".git/lfs/diminuendo";
-/** Time by which the times of files can lag behind the clock, in ms. */
-export const CLOCK_LAG_MS = 20;
-/** The same for file systems that store whole seconds. */
-const COARSE_CLOCK_LAG_MS = 2000 + CLOCK_LAG_MS;
 const CONFIG = `[core]
 	repositoryformatversion = 0
 	excludesFile = /dev/null
@@ -159,11 +156,6 @@ export function stampOf(stats: Stats | null | undefined): string | null {
   if (!stats?.isFile() && !stats?.isSymbolicLink()) return null;
   const { ino, mode, size, mtimeMs, ctimeMs } = stats;
   return isSettled(stats) ? [ino, mode, size, mtimeMs, ctimeMs].join() : null;
-}
-
-/** Whether a further change of an entry would give it another time. */
-export function isSettled({ ctimeMs }: Stats): boolean {
-  return Date.now() - ctimeMs > (ctimeMs % 1000 === 0 ? COARSE_CLOCK_LAG_MS : CLOCK_LAG_MS);
 }
 
 /** Divides paths into those that a checkpoint stores, with their stamps, those that it skips, and special files such as pipes. */
