@@ -54,3 +54,9 @@ export function hasFields(value: unknown, pattern: unknown): boolean {
   if (!isRecord(pattern)) return value === pattern;
   return isRecord(value) && Object.entries(pattern).every(([name, field]) => hasFields(value[name], field));
 }
+
+/** Whether arrays and objects are nested more than some levels deep. Looks no further than that. */
+export function isDeeper(value: unknown, levels: number): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  return levels === 0 || Object.values(value).some((inner) => isDeeper(inner, levels - 1));
+}

@@ -85,10 +85,12 @@ test("a request keeps the change near the end of a large file", () => {
   expect(request.content).toEqual([{ type: "diff", path: "a", oldText: `${kept}old\n`, newText: `${kept}new\n` }]);
 });
 
-test("an input too deeply nested for JSON.stringify is truncated", () => {
+test.each([200, 100_000])("an input of %d levels is truncated", (levels) => {
   let deep: unknown = "bottom";
-  for (let level = 0; level < 100_000; level++) deep = [deep];
-  expectFits(limitEvent(result(deep)));
+  for (let level = 0; level < levels; level++) deep = [deep];
+  const event = limitEvent(result(deep));
+  expectFits(event);
+  expect(JSON.stringify(event)).toContain('["[cut]"]');
 });
 
 test("for any value, the event fits the limit and stays valid", async () => {

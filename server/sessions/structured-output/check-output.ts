@@ -3,6 +3,7 @@ import { Ajv2020, type ErrorObject, type FuncKeywordDefinition, type ValidateFun
 import formats from "ajv-formats";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { truncate } from "../../core/security/error-message.ts";
+import { isDeeper } from "../../core/util/objects.ts";
 import { compilePattern, parseSchema } from "./dialects.ts";
 import { findJson } from "./find-json.ts";
 
@@ -60,7 +61,7 @@ export function checkOutput(schema: string, message: string): OutputCheck {
   let output: unknown;
   try {
     output = JSON.parse(json.text, rejectRounded);
-    if (depthOf(output) > LIMITS.jsonDepth) throw new Error(`it has more than ${LIMITS.jsonDepth} levels`);
+    if (isDeeper(output, LIMITS.jsonDepth)) throw new Error(`it has more than ${LIMITS.jsonDepth} levels`);
   } catch (error) {
     return { problems: [cut(`The JSON is invalid: ${(error as Error).message}`)] };
   }
@@ -74,11 +75,6 @@ function rejectRounded(_name: string, value: unknown, { source = "" }: { source?
   const isRounded = typeof value === "number" && (/^-?\d+$/.test(source) ? !Number.isSafeInteger(value) : !Number.isFinite(value));
   if (isRounded) throw new Error(`the number ${source} is too large to be passed on exactly`);
   return value;
-}
-
-function depthOf(value: unknown): number {
-  if (typeof value !== "object" || value === null) return 0;
-  return 1 + Object.values(value).reduce((deepest: number, part) => Math.max(deepest, depthOf(part)), 0);
 }
 
 function describe({ instancePath, message = "is invalid", params }: ErrorObject): string {

@@ -3,6 +3,7 @@ import { explain, type Validator } from "../../../../generated/runtime/validatio
 import { parseExact, validateExact } from "../../../../packages/json/exact-json.ts";
 import { truncate } from "../../../core/security/error-message.ts";
 import { hasMoreValues, parsedJson } from "../../../core/util/json.ts";
+import { isDeeper } from "../../../core/util/objects.ts";
 import { TransferError } from "../transfer-error.ts";
 
 /** Maximum length of the reason that a validator gives. It may list all types of events. */
@@ -21,7 +22,7 @@ export function checkedJson<Value>(text: string | null, validate: Validator): Va
   const value = parsedJson(text, parseExact);
   if (value === undefined) throw new TransferError("The text is not valid JSON.");
   // Values from clients have this limit, and events and records put a few levels around them.
-  if (isNested(text) && typeof value === "object" && value !== null && isDeeper(value, 2 * LIMITS.jsonDepth))
+  if (isNested(text) && isDeeper(value, 2 * LIMITS.jsonDepth))
     throw new TransferError(`The JSON is nested more than ${2 * LIMITS.jsonDepth} levels deep.`);
   if (validateExact(validate, value)) return value as Value;
   const [{ path, message } = { path: "", message: "is not valid" }] = explain(validate.errors);
@@ -31,10 +32,4 @@ export function checkedJson<Value>(text: string | null, validate: Validator): Va
 /** Whether JSON may have more than one level. */
 function isNested(text: string): boolean {
   return text.includes("{", 1) || text.includes("[", 1);
-}
-
-export function isDeeper(value: object, levels: number): boolean {
-  if (levels === 0) return true;
-  for (const inner of Object.values(value)) if (typeof inner === "object" && inner !== null && isDeeper(inner, levels - 1)) return true;
-  return false;
 }

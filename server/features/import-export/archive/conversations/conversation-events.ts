@@ -3,11 +3,11 @@ import { LIMITS } from "../../../../../generated/gateway/limits.ts";
 import type { DurableEventBody } from "../../../../../generated/gateway/serializers.ts";
 import type { Media, ToolContent } from "../../../../../generated/gateway/types.ts";
 import { truncate } from "../../../../core/security/error-message.ts";
+import { isDeeper } from "../../../../core/util/objects.ts";
 import { inOneLine } from "../../../../core/util/text.ts";
 import { limitEvent, limitTurnText } from "../../../../sessions/state/limit-event.ts";
 import { NO_USAGE, SYSTEM_USER } from "../../../../sessions/state/session-state.ts";
 import { derivedId } from "../../derived-id.ts";
-import { isDeeper } from "../checked-json.ts";
 import { type FilePart, isBlank, joinedText, type Message, OMITTED, type OmitParts, type Part, type ToolPart } from "./conversation.ts";
 
 /** Pieces of a text that fit into an event, without splitting a character. */
@@ -110,7 +110,7 @@ class EventWriter {
     const call = { turnId, toolCallId: `${this.#options.callPrefix ?? "imported"}-${++this.#calls}` };
     const toolName = labelOf(name) || "tool";
     const locations = paths.map((path) => ({ path }));
-    const isTooDeep = typeof input === "object" && input !== null && isDeeper(input, LIMITS.jsonDepth);
+    const isTooDeep = isDeeper(input, LIMITS.jsonDepth);
     if (isTooDeep) this.#options.omit("inputs of tools that are nested too deeply");
     this.#add({ type: "tool_call_start", ...call, ...parent, toolName, ...(title && { title: labelOf(title) }), ...(kind && { kind }) });
     this.#addLimited({ type: "tool_call", ...call, toolName, input: isTooDeep ? null : input, ...(locations.length > 0 && { locations }) });
