@@ -19,6 +19,8 @@ const SHARED = /\b(outgoingAgent|outgoingSocketOptions|socketOptions)\(/;
 /** Files that reach only this machine or the cluster. */
 const DIRECT = [
   /^server\/app\/handover\/holder\.ts$/,
+  /^server\/app\/commands\/open\/gateway-requests\.ts$/,
+  /^server\/features\/settings\/concordance-store\/own-concordance\.ts$/,
   /^server\/cluster\/(peers|relay|rooms)\//,
   /^server\/agents\/(process\/no-sandbox|sandbox\/runner\/runner-(client|connection))\.ts$/,
   /^server\/sessions\/hosting\/(host-link|port-tunnel)\.ts$/,

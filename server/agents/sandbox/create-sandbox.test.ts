@@ -19,6 +19,8 @@ test("only createSandbox decides that programs run without a sandbox", () => {
     "server/agents/sandbox/runner/spawner.ts",
     // Installs the programs of agents in the gateway's own folder, without their install scripts.
     "server/features/agent-programs/npm.ts",
+    // Compiles an installed adapter, and runs none of its code.
+    "server/features/agent-programs/program-folder.ts",
     // Reads the version of a program on the gateway's own PATH.
     "server/features/agent-programs/vendor-program.ts",
     // Copies and searches folders with the system's tools.

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { outcomeUnknown } from "../../core/request/gateway-error.ts";
 import { OwnedElsewhereError, type Peer, Unreachable } from "../../core/util/gateways.ts";
 import { MIN_TIMEOUT_MS, OwnerSearch } from "./owner-search.ts";
@@ -16,6 +16,9 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 test("gateways that name each other as the owner are asked a few times, and the request fails after the time limit", async () => {
+  // Without jitter.
+  const random = vi.spyOn(Math, "random").mockReturnValue(0.999);
+  onTestFinished(() => random.mockRestore());
   const there = vi.fn(() => at("other"));
   const settled = vi.fn();
   start()

@@ -20,8 +20,8 @@ test("beyond its bytes likewise, and what is too large alone is not kept at all"
   for (let at = 0; at < 100; at += 1) cache.keep(String(at), known("x".repeat(1000)), cache);
   expect(cache.size).toBe(4);
   expect(cache.bytes).toBeLessThanOrEqual(10_000);
-  cache.keep("large", known("x".repeat(10_000)), cache);
-  expect([cache.size, cache.bytes]).toEqual([0, 0]);
+  cache.keep("99", known("x".repeat(10_000)), cache);
+  expect([cache.size, cache.peek("99")]).toEqual([3, undefined]);
 });
 
 test("what one owner drops is its own only", () => {

@@ -37,7 +37,7 @@ test("land outlasts a restart, names a repair that asks, and exits with 5 for a 
       throw error;
     });
   }
-  list.mockReturnValueOnce([landing("repairing")]);
+  list.mockReturnValueOnce([{ ...landing("repairing"), needsPerson: true } as never]);
   const activity = { list: () => [{ session: { id: "aaaa" }, pendingCount: 1 }] };
   const result = await run("land", "aaaa", { landings: { create: answer("queued"), list }, activity });
   expect(result).toMatchObject({ exitCode: 5, errors: expect.stringContaining("diminuendo chat --session aaaa") });

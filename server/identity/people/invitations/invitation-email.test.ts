@@ -33,8 +33,8 @@ test("the invited person gets the link by email, and nobody else does", async ()
   expect(message).toContain(link);
   expect(message).toContain("Subject: ada@example.com invites you to Diminuendo");
   // Pieces of it would be addresses, too.
-  await invite(gateway, "eve,bob@example.com");
-  expect(server.recipients).toEqual([["bob@example.com"], ['"eve,bob"@example.com']]);
+  expect(await invite(gateway, "eve,bob@example.com")).toMatchObject([201, { mailed: false }]);
+  expect(server.recipients).toEqual([["bob@example.com"]]);
 });
 
 test.each([
