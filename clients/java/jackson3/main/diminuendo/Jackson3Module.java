@@ -23,7 +23,7 @@ public final class Jackson3Module extends SimpleModule {
   private static final long serialVersionUID = 1;
 
   @Override
-  public void agentProgramsModule(SetupContext context) {
+  public void setupModule(SetupContext context) {
     context.addSerializers(new SimpleSerializers() {
       @Override
       public ValueSerializer<?> findSerializer(SerializationConfig config, JavaType type, BeanDescription.Supplier bean,
