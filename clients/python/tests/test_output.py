@@ -91,7 +91,7 @@ class Rich(BaseModel):
     pair: tuple[int, str]
     code: str = Field(pattern=r"^\w+\-\d+$")
     pet: Annotated[Cat | Dog, Field(discriminator="kind")]
-    parts: list["Rich"] = []
+    parts: list[Rich] = []
     note: str | None = None
 
 

@@ -80,12 +80,18 @@ def methods_of(client: object) -> dict[str, Any]:
     }
 
 
+def parameters_of(method: Any) -> object:
+    parameters = inspect.signature(method).parameters
+    # Each generic method has its own type parameters, which are never equal to those of another.
+    return repr(parameters) if method.__type_params__ else parameters
+
+
 async def test_it_has_the_methods_and_arguments_of_the_asynchronous_client(rest: SyncRestClient, gateway: GatewayProcess) -> None:
     async with RestClient(gateway.url) as other:
-        expected = {name: inspect.signature(method).parameters for name, method in methods_of(other).items()}
+        expected = {name: parameters_of(method) for name, method in methods_of(other).items()}
     methods = methods_of(rest)
     assert "sessions.list_all" in methods and ".follow_journal" in methods
-    assert {name: inspect.signature(method).parameters for name, method in methods.items()} == expected
+    assert {name: parameters_of(method) for name, method in methods.items()} == expected
     assert [name for name, method in methods.items() if inspect.iscoroutinefunction(method)] == []
     assert list(inspect.signature(SyncRestClient).parameters) == list(inspect.signature(RestClient).parameters)
 

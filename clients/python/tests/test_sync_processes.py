@@ -26,7 +26,7 @@ def echo(text, session=None):
 
 
 def command(program: str, url: str) -> list[str]:
-    # Since 3.12, Python warns of `fork` in any process with threads.
+    # Python warns of `fork` in any process with threads.
     return [sys.executable, "-u", "-W", "error", "-W", "ignore:This process:DeprecationWarning", "-c", START + program, url]
 
 

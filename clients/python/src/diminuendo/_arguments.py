@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from enum import Enum
-from typing import Any, Final, Literal, TypeAlias
+from typing import Any, Final, Literal
 
 
 class _Unset(Enum):
@@ -12,7 +12,7 @@ class _Unset(Enum):
         return "UNSET"
 
 
-Unset: TypeAlias = Literal[_Unset.UNSET]
+type Unset = Literal[_Unset.UNSET]
 """The type of `UNSET`."""
 
 UNSET: Final = _Unset.UNSET

@@ -4,12 +4,10 @@ import asyncio
 from collections import deque
 from collections.abc import AsyncIterator
 from types import TracebackType
-from typing import Generic, Self, TypeVar
-
-Item = TypeVar("Item")
+from typing import Self
 
 
-class EventQueue(AsyncIterator[Item], Generic[Item]):
+class EventQueue[Item](AsyncIterator[Item]):
     """A queue of items for one `async for` loop. It keeps items until the loop reads them."""
 
     def __init__(self) -> None:

@@ -17,7 +17,7 @@ class HttpClients:
     def __init__(self, limits: httpx.Limits, tls: ssl.SSLContext | None = None) -> None:
         self._limits = limits
         self._tls = tls or default_tls()
-        self._by_loop: dict[asyncio.AbstractEventLoop, tuple[httpx.AsyncClient, AsyncGenerator[None, None]]] = {}
+        self._by_loop: dict[asyncio.AbstractEventLoop, tuple[httpx.AsyncClient, AsyncGenerator[None]]] = {}
 
     async def current(self) -> httpx.AsyncClient:
         """Returns the client of the running loop."""
@@ -37,7 +37,7 @@ class HttpClients:
         await self._by_loop[asyncio.get_running_loop()][1].aclose()
 
 
-async def _close_with_loop(client: httpx.AsyncClient) -> AsyncGenerator[None, None]:
+async def _close_with_loop(client: httpx.AsyncClient) -> AsyncGenerator[None]:
     """`asyncio.run` closes the generators that have started before it closes its loop."""
     try:
         yield

@@ -5,14 +5,14 @@ import random
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Generic, Literal, Protocol, TypeAlias, TypeVar
+from typing import Literal, Protocol
 
 from ._outage import FirstContact, Outage
 from ._reconnect import Backoff, Disconnect, reconnect_delay
 from ._token import NoTokenError, TokenSource, token_of
 from .errors import ClosedError
 
-ClientState: TypeAlias = Literal["connecting", "authenticating", "open", "waiting", "closed"]
+type ClientState = Literal["connecting", "authenticating", "open", "waiting", "closed"]
 """Connection state of a client."""
 
 LASTING = 5.0
@@ -57,11 +57,7 @@ class ConnectionOwner(Protocol):
         ...
 
 
-C = TypeVar("C", bound=LinkedConnection)
-C_contra = TypeVar("C_contra", bound=LinkedConnection, contravariant=True)
-
-
-class LinkOwner(Protocol[C_contra]):
+class LinkOwner[C: LinkedConnection](Protocol):
     """Receives the events of a link."""
 
     def link_changed(self, change: StateChange) -> None: ...
@@ -70,7 +66,7 @@ class LinkOwner(Protocol[C_contra]):
         """Whether anybody listens to the changes."""
         ...
 
-    def link_connected(self, connection: C_contra, token: str | None) -> None:
+    def link_connected(self, connection: C, token: str | None) -> None:
         """A connection is open. `token` is the one that it was authenticated with."""
         ...
 
@@ -83,7 +79,7 @@ class LinkOwner(Protocol[C_contra]):
         ...
 
 
-class Link(Generic[C]):
+class Link[C: LinkedConnection]:
     """Keeps a client connected: opens a new connection whenever the last one is lost, until it is closed."""
 
     def __init__(
@@ -245,7 +241,7 @@ class Link(Generic[C]):
         self._owner.link_changed(StateChange(state, previous, error, retry_in))
 
 
-class _Owner(Generic[C]):
+class _Owner[C: LinkedConnection]:
     """Passes the events of a connection to the link, until the link has another one."""
 
     def __init__(self, link: Link[C], token: str | None) -> None:
@@ -263,7 +259,7 @@ class _Owner(Generic[C]):
         self._link.lost(loss)
 
 
-def _current_task() -> "asyncio.Task[object] | None":
+def _current_task() -> asyncio.Task[object] | None:
     try:
         return asyncio.current_task()
     except RuntimeError:

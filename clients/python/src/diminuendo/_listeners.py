@@ -2,9 +2,9 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable
-from typing import Any, TypeAlias
+from typing import Any
 
-Listener: TypeAlias = Callable[[Any], Awaitable[None] | None]
+type Listener = Callable[[Any], Awaitable[None] | None]
 """A function called with each event. If it returns an awaitable, that runs in the background."""
 
 

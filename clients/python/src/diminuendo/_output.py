@@ -4,39 +4,36 @@ import json
 import uuid
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import Any, Generic, Protocol, TypeAlias, TypeVar
+from typing import Any, Protocol
 
 from ._generated.gateway.types import TurnResult
 from .errors import DiminuendoError
 
-Output = TypeVar("Output")
-Output_co = TypeVar("Output_co", covariant=True)
 
-
-class OutputModel(Protocol[Output_co]):
+class OutputModel[Output](Protocol):
     """A class with the methods of a Pydantic model."""
 
     def model_json_schema(self) -> Mapping[str, Any]: ...
 
-    def model_validate_json(self, text: str, /) -> Output_co: ...
+    def model_validate_json(self, text: str, /) -> Output: ...
 
 
-class OutputAdapter(Protocol[Output_co]):
+class OutputAdapter[Output](Protocol):
     """An object with the methods of Pydantic's `TypeAdapter`, which describes dataclasses, lists and other types."""
 
     def json_schema(self) -> Mapping[str, Any]: ...
 
-    def validate_json(self, text: str, /) -> Output_co: ...
+    def validate_json(self, text: str, /) -> Output: ...
 
 
-OutputType: TypeAlias = OutputModel[Output] | OutputAdapter[Output]
+type OutputType[Output] = OutputModel[Output] | OutputAdapter[Output]
 
 
 @dataclass(frozen=True)
-class Parsed(Generic[Output_co]):
+class Parsed[Output]:
     """The output of a turn as an object."""
 
-    output: Output_co
+    output: Output
     result: TurnResult
     """The whole result, with the session, the usage and the changed files."""
 
@@ -53,7 +50,7 @@ class OutputRejectedError(DiminuendoError):
         self.idempotency_key = idempotency_key
 
 
-class OutputParser(Generic[Output]):
+class OutputParser[Output]:
     """The schema of an output type, and its parser."""
 
     def __init__(self, output_type: OutputType[Output], idempotency_key: str | None = None) -> None:

@@ -1,11 +1,11 @@
 """Delays before reconnecting."""
 
 from dataclasses import dataclass
-from typing import Literal, TypeAlias
+from typing import Literal
 
 from ._generated.gateway.close_codes import RECONNECT
 
-Reconnect: TypeAlias = Literal["at-once", "soon", "later", "never"]
+type Reconnect = Literal["at-once", "soon", "later", "never"]
 """Time to reconnect; `soon` if the gateway did not specify one."""
 
 SPREAD = 0.2

@@ -7,20 +7,11 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from http import HTTPStatus
 from io import SEEK_END
-from typing import IO, TYPE_CHECKING, Any, Generic, Protocol, TypeVar, cast
+from typing import IO, Any, Protocol, cast
 from urllib.parse import quote
 
 from ._json_text import json_text, time_text
 
-if TYPE_CHECKING:
-    import typing_extensions
-
-    # Python has defaults from 3.13 on.
-    Event_co = typing_extensions.TypeVar("Event_co", covariant=True, default=Any)
-else:
-    Event_co = TypeVar("Event_co", covariant=True)
-
-T = TypeVar("T")
 _SURROGATE = re.compile(r"[\ud800-\udfff]")
 
 
@@ -42,7 +33,7 @@ class Answer:
 
 
 @dataclass(frozen=True)
-class Versioned(Generic[T]):
+class Versioned[T]:
     """A resource with its version."""
 
     value: T
@@ -53,7 +44,7 @@ class Versioned(Generic[T]):
 
 
 @dataclass(frozen=True)
-class ServerSentEvent(Generic[Event_co]):
+class ServerSentEvent[Event = Any]:
     """A server-sent event."""
 
     event: str
@@ -63,9 +54,9 @@ class ServerSentEvent(Generic[Event_co]):
     """ID of the last event that has one, including this event."""
 
     @property
-    def value(self) -> Event_co:
+    def value(self) -> Event:
         """`data` with the type that the stream declares. Comparing `value["type"]` narrows it."""
-        return cast("Event_co", self.data)
+        return cast(Event, self.data)
 
 
 @dataclass(frozen=True)

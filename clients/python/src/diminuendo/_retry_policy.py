@@ -1,9 +1,9 @@
 """Retries of calls whose response was lost."""
 
 from collections.abc import Mapping
-from typing import Any, Literal, TypeAlias
+from typing import Any, Literal
 
-RetryPolicy: TypeAlias = Literal["idempotent", "conditional", "never"]
+type RetryPolicy = Literal["idempotent", "conditional", "never"]
 """Whether to repeat a call after its response was lost:
 
 - `idempotent`: yes, it has no side effects.

@@ -7,9 +7,8 @@ import inspect
 import json
 import time
 from collections.abc import Awaitable, Callable
-from typing import TypeAlias
 
-TokenSource: TypeAlias = str | Callable[[], str | Awaitable[str]]
+type TokenSource = str | Callable[[], str | Awaitable[str]]
 """A bearer token, or a function that returns a fresh one."""
 
 LEAD = 30.0
@@ -96,6 +95,6 @@ def expiry_of(token: str) -> float | None:
         payload = token.split(".")[1]
         claims = json.loads(base64.urlsafe_b64decode(payload + "=" * (-len(payload) % 4)))
         expires_at = claims["exp"]
-    except (IndexError, KeyError, TypeError, ValueError, binascii.Error):
+    except IndexError, KeyError, TypeError, ValueError, binascii.Error:
         return None
     return float(expires_at) if isinstance(expires_at, int | float) else None

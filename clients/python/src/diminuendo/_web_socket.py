@@ -183,7 +183,7 @@ _ENDING: set[asyncio.Task[None]] = set()
 async def _close(connection: ClientConnection) -> None:
     try:
         await connection.close()
-    except (OSError, WebSocketException):
+    except OSError, WebSocketException:
         # The connection is closed in any case.
         return
 

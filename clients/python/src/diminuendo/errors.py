@@ -61,7 +61,7 @@ class RequestTimeoutError(DiminuendoError, TimeoutError):
     """The call was not answered in time. If it was sent, whether it took effect is unknown."""
 
     @classmethod
-    def after(cls, message: str, cause: BaseException | None) -> "RequestTimeoutError":
+    def after(cls, message: str, cause: BaseException | None) -> RequestTimeoutError:
         """`cause` is what prevented the call, if that is known. Its message is appended."""
         error = cls(message if cause is None else f"{message} {str(cause) or type(cause).__name__}")
         error.__cause__ = cause
@@ -81,7 +81,7 @@ class ClosedError(DiminuendoError):
         super().__init__(message)
         self.__cause__ = cause
 
-    def again(self) -> "ClosedError":
+    def again(self) -> ClosedError:
         """Returns a copy, as an exception should be raised only once."""
         return ClosedError(str(self), self.__cause__)
 

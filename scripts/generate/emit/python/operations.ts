@@ -90,7 +90,7 @@ ${methods.join("\n")}`;
       importFrom("typing", [...typing, ...used(["Any"])]),
       "",
       importFrom("..._arguments", used(["UNSET", "Unset", "gathered"])),
-      importFrom("..._output", used(["Output", "OutputParser", "OutputType", "Parsed"])),
+      importFrom("..._output", used(["OutputParser", "OutputType", "Parsed"])),
       importFrom(
         "..._requester",
         used(["FileUpload", "Request", "Requester", "ServerSentEvent", "StreamingRequester", "Versioned", "Wait", "pages"]),
@@ -177,7 +177,7 @@ function streamMethod(protocol: ProtocolModel, operation: OperationModel, event:
 function parsingMethod(protocol: ProtocolModel, operation: OperationModel, style: Style): string {
   const name = snakeCase(operation.name);
   const args = givenTo(protocol, operation).filter(({ wireName }) => ![OUTPUT_SCHEMA, "prefer"].includes(wireName));
-  const head = methodHead(`${name}_as`, args, "Parsed[Output]", [], style.def, ["output_type: OutputType[Output]"]);
+  const head = methodHead(`${name}_as[Output]`, args, "Parsed[Output]", [], style.def, ["output_type: OutputType[Output]"]);
   const doc = docString(
     `Like \`${name}\`, but returns the output as an object of \`output_type\`: a Pydantic model, a \`TypeAdapter\`, or anything with
 their methods. Raises OutputRejectedError if the output matches the schema of that type, and the type still rejects it.`,

@@ -5,16 +5,14 @@ import random
 import time
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
-from typing import Literal, TypeAlias, TypeVar
+from typing import Literal
 
 from .._generated.concordance.error_codes import ERROR_CODES
 from .._retry_policy import RetryPolicy
 from .errors import AnswerLostError, ConcordanceConnectionError, ConcordanceError, OutcomeUnknownError
 from .nodes import Destination, Nodes
 
-T = TypeVar("T")
-
-CallRetryPolicy: TypeAlias = RetryPolicy | Literal["forced"]
+type CallRetryPolicy = RetryPolicy | Literal["forced"]
 """Whether to repeat a call whose response was lost. `forced`: the caller accepts that it may take effect twice."""
 
 MIN_PAUSE = 0.025
@@ -48,7 +46,7 @@ class Plan:
     """Additional time for a call that asks the cluster to wait, in seconds."""
 
 
-async def make_call(nodes: Nodes, plan: Plan, attempt: Callable[[Destination, float], Awaitable[T]]) -> T:
+async def make_call[T](nodes: Nodes, plan: Plan, attempt: Callable[[Destination, float], Awaitable[T]]) -> T:
     """Makes a call, and repeats it, also on other nodes, where that is safe. `attempt` sends it to a node with a time limit. It
     raises ConcordanceError, AnswerLostError, or ConcordanceConnectionError if the call was not sent.
     """

@@ -1,9 +1,9 @@
 """Default consistency of reads."""
 
 from collections.abc import Mapping
-from typing import Any, Literal, TypeAlias
+from typing import Any, Literal
 
-Subject: TypeAlias = Literal["entries", "members"]
+type Subject = Literal["entries", "members"]
 """The part of a cluster's state that a call reads or changes."""
 
 CATCH_UP = {"limit": 1, "consistency": "linearizable", "forward": True}

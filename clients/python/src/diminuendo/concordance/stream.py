@@ -52,7 +52,7 @@ class StreamCalls(StreamMethods):
         for connection in list(self._connections.values()):
             connection.close()
 
-    def _connection(self, address: str) -> "StreamConnection":
+    def _connection(self, address: str) -> StreamConnection:
         connection = self._connections.get(address)
         if connection is None or connection.is_over:
             connection = self._connections[address] = StreamConnection(self._nodes, address, self._api_key)

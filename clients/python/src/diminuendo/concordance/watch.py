@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from types import TracebackType
-from typing import Any, Self, TypeAlias
+from typing import Any, Self
 
 from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import InvalidStatus, WebSocketException
@@ -24,7 +24,7 @@ from .errors import CompactedError, ConcordanceConnectionError, ConcordanceError
 from .nodes import Nodes
 from .own_writes import CATCH_UP
 
-OnChange: TypeAlias = Callable[[Change], Awaitable[None] | None]
+type OnChange = Callable[[Change], Awaitable[None] | None]
 """A function called with each change. If it returns an awaitable, the next call waits for it."""
 
 OPEN_TIMEOUT = 1.0
@@ -42,7 +42,7 @@ class WatchOptions:
     api_key: str
     timeout: float
     """Time limit for a response, and for a node that is behind to catch up, in seconds."""
-    forget: Callable[["Watch"], None]
+    forget: Callable[[Watch], None]
     """Called when a watch has ended completely."""
 
 

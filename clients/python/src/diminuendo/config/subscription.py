@@ -3,13 +3,13 @@
 import asyncio
 from collections.abc import Awaitable, Callable
 from types import TracebackType
-from typing import Literal, Self, TypeAlias
+from typing import Literal, Self
 
 from .._event_queue import EventQueue
 from .._generated.gateway.types import ConfigUpdate
 from .._resume_cursor import ResumeCursor
 
-OnUpdate: TypeAlias = Callable[[ConfigUpdate], Awaitable[None] | None]
+type OnUpdate = Callable[[ConfigUpdate], Awaitable[None] | None]
 """A function called with each change. If it returns an awaitable, the next call waits for it."""
 
 
@@ -26,7 +26,7 @@ class ConfigSubscription:
         self,
         since: int | None,
         on_update: OnUpdate | None,
-        on_close: Callable[["ConfigSubscription"], None],
+        on_close: Callable[[ConfigSubscription], None],
     ) -> None:
         """`since` is None to start with the subscription."""
         loop = asyncio.get_running_loop()

@@ -13,7 +13,7 @@ from .client import GatewayClient
 from .room_stream import RoomStream
 from .session_cursor import Cursor
 
-_MEMBERSHIPS: WeakKeyDictionary[GatewayClient, dict[str, "RoomMembership"]] = WeakKeyDictionary()
+_MEMBERSHIPS: WeakKeyDictionary[GatewayClient, dict[str, RoomMembership]] = WeakKeyDictionary()
 
 
 @dataclass(eq=False)
@@ -37,7 +37,7 @@ class RoomMembership:
     """Keeps a client in a room while that has readers. A connection has one position in a room, so it resumes at that of the slowest."""
 
     @staticmethod
-    def of(client: GatewayClient, room_id: str) -> "RoomMembership":
+    def of(client: GatewayClient, room_id: str) -> RoomMembership:
         rooms = _MEMBERSHIPS.setdefault(client, {})
         if room_id not in rooms:
             rooms[room_id] = RoomMembership(client, room_id)

@@ -3,7 +3,7 @@
 import asyncio
 from collections import deque
 from collections.abc import AsyncIterator, Callable
-from typing import Literal, TypeAlias, TypedDict
+from typing import Literal, TypedDict
 
 from .._generated.gateway.types import RoomDeleted, RoomEvent, RoomJoined, RoomPresence, RoomSynced
 from .._listeners import Listener, Listeners
@@ -25,7 +25,7 @@ class RoomReset(TypedDict):
     joined: RoomJoined
 
 
-RoomItem: TypeAlias = RoomEvent | RoomReset
+type RoomItem = RoomEvent | RoomReset
 """An item of a loop over a room."""
 
 

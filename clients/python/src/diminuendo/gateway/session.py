@@ -49,7 +49,7 @@ class SessionClient(LogReader, Protocol):
         """Returns the delay before the next attempt to rejoin, in seconds."""
         ...
 
-    def forget(self, session: "JoinedSession") -> bool:
+    def forget(self, session: JoinedSession) -> bool:
         """Removes an ended session. Returns whether no other handle of the session remains."""
         ...
 

@@ -4,7 +4,7 @@ import asyncio
 from collections import deque
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
-from typing import Any, Literal, TypeAlias, TypedDict
+from typing import Any, Literal, TypedDict
 
 from .._generated.gateway.types import DurableEvent, StateSnapshot
 from .event_memory import EventMemory
@@ -26,13 +26,13 @@ class Ended:
     """The reason; None if the session was left or deleted, or the client was closed by `close()`."""
 
 
-SessionItem: TypeAlias = DurableEvent | Reset
+type SessionItem = DurableEvent | Reset
 """An item that a loop over a session yields."""
 
-Position: TypeAlias = tuple[int, int]
+type Position = tuple[int, int]
 """A position in the log: the number of times that the log was replaced, and `seq` of the last event read since."""
 
-PageReader: TypeAlias = Callable[[int], Awaitable[Sequence[Any]]]
+type PageReader = Callable[[int], Awaitable[Sequence[Any]]]
 """Reads events after a `seq` from the gateway. Returns none if they may belong to another log."""
 
 

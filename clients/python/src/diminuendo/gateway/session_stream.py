@@ -3,14 +3,13 @@
 import asyncio
 from collections import deque
 from collections.abc import Callable
-from typing import TypeAlias
 
 from .._generated.gateway.types import SessionDeleted, SessionSynced, TurnQueued
 from .._listeners import Listener, Listeners
 from .log_loop import LogLoop
 from .session_log import Ended, Position, SessionItem, SessionLog
 
-Notice: TypeAlias = SessionSynced | SessionDeleted | TurnQueued
+type Notice = SessionSynced | SessionDeleted | TurnQueued
 """An event that is not in the session's log. Only listeners receive it."""
 
 

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable
-from typing import Any, NoReturn, TypeAlias, TypeGuard
+from typing import Any, NoReturn, TypeGuard
 
 from .._generated.gateway.calls import TurnEvent
 from .._generated.gateway.types import Ack, TurnComplete, TurnError, TurnStopped
@@ -10,7 +10,7 @@ from ..errors import SessionEndedError
 from .log_loop import LogLoop
 from .session_log import Position, SessionLog
 
-TurnEnd: TypeAlias = TurnComplete | TurnStopped | TurnError
+type TurnEnd = TurnComplete | TurnStopped | TurnError
 """The last event of a turn."""
 
 

@@ -59,7 +59,7 @@ def _retry_after_ms(header: str) -> float | None:
     try:
         date = parsedate_tz(header)
         return None if date is None else max(0.0, mktime_tz(date) - time.time()) * 1000
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
 
 

@@ -127,7 +127,7 @@ class EventStream:
                     self._failure = None
                     async for event in self._read(response):
                         yield event
-            except (httpx.LocalProtocolError, httpx.UnsupportedProtocol):
+            except httpx.LocalProtocolError, httpx.UnsupportedProtocol:
                 # The request itself is invalid.
                 raise
             except httpx.RequestError as error:

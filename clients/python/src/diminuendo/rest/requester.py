@@ -155,7 +155,7 @@ class RestRequester:
             sent_at = asyncio.get_running_loop().time()
             try:
                 answer = await self._attempt(request, deadline, time_limit)
-            except (httpx.LocalProtocolError, httpx.UnsupportedProtocol):
+            except httpx.LocalProtocolError, httpx.UnsupportedProtocol:
                 # The request itself is invalid.
                 raise
             except NoTokenError as error:

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TypeAlias
 
 
 @dataclass(frozen=True)
@@ -16,4 +15,4 @@ class Retry:
     """Delay before the next attempt, in seconds."""
 
 
-OnRetry: TypeAlias = Callable[[Retry], object]
+type OnRetry = Callable[[Retry], object]

@@ -3,7 +3,6 @@
 import math
 import re
 from collections.abc import Callable, Mapping
-from typing import TypeAlias
 
 from .._generated.gateway.types import RequestProgress
 
@@ -15,7 +14,7 @@ MAX_WAIT = 20
 PROGRESS_WAIT = 2
 """The same for a caller who shows the progress."""
 
-OnProgress: TypeAlias = Callable[[RequestProgress], object]
+type OnProgress = Callable[[RequestProgress], object]
 
 
 def is_progress(headers: Mapping[str, str]) -> bool:

@@ -76,7 +76,7 @@ class SyncRestClient(SyncGatewayOperations):
         type: str | None = None,
         subject: str | None = None,
         actor: str | None = None,
-    ) -> Generator[JournalEntry, None, None]:
+    ) -> Generator[JournalEntry]:
         """Yields each entry of the tenant's journal exactly once and in order. See `RestClient.follow_journal`."""
         return self._requester.iterate(lambda rest: rest.follow_journal(after=after, type=type, subject=subject, actor=actor))
 
@@ -89,7 +89,7 @@ class SyncRestClient(SyncGatewayOperations):
         actor: str | None = None,
         search: str | None = None,
         diff: bool | None = None,
-    ) -> Generator[AuditEntry, None, None]:
+    ) -> Generator[AuditEntry]:
         """Yields changes with the state before and after, and rejected requests. See `RestClient.follow_audit`."""
         return self._requester.iterate(
             lambda rest: rest.follow_audit(after=after, type=type, subject=subject, actor=actor, search=search, diff=diff)

@@ -7,10 +7,7 @@ import threading
 from collections.abc import Callable, Coroutine
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
-from typing import Any, ParamSpec, TypeVar
-
-P = ParamSpec("P")
-T = TypeVar("T")
+from typing import Any
 
 WAKE_INTERVAL = 0.2
 """Time after which a waiting thread checks for Ctrl-C, in seconds. On Windows, Ctrl-C does not end the wait for a lock."""
@@ -21,7 +18,7 @@ class _DaemonExecutor(ThreadPoolExecutor):
     functions return, and rejects new ones as soon as the main thread has ended.
     """
 
-    def submit(self, function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> Future[T]:
+    def submit[**P, T](self, function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> Future[T]:
         future: Future[T] = Future()
 
         def work() -> None:
@@ -47,11 +44,11 @@ class LoopThread:
     def is_started(self) -> bool:
         return self._loop is not None
 
-    def submit(self, work: Coroutine[Any, Any, T]) -> Future[T]:
+    def submit[T](self, work: Coroutine[Any, Any, T]) -> Future[T]:
         """Starts a coroutine with the caller's context variables."""
         return asyncio.run_coroutine_threadsafe(work, self._loop or self._start())
 
-    def run(self, work: Coroutine[Any, Any, T]) -> T:
+    def run[T](self, work: Coroutine[Any, Any, T]) -> T:
         """Returns the result of a coroutine. Cancels it if the wait is interrupted, for example by Ctrl-C."""
         if threading.current_thread() is self._thread:
             work.close()

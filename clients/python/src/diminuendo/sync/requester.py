@@ -4,7 +4,7 @@ import asyncio
 import weakref
 from collections.abc import AsyncIterator, Awaitable, Callable, Generator
 from concurrent.futures import CancelledError
-from typing import Any, TypeVar
+from typing import Any
 
 import httpx
 
@@ -12,8 +12,6 @@ from .._requester import Answer, Request, ServerSentEvent, Wait, pages
 from ..errors import ClosedError, ConnectionLostError
 from ..rest.client import RestClient
 from .loop_thread import LoopThread, loop_thread
-
-T = TypeVar("T")
 
 CLOSED = "The client is closed."
 
@@ -28,7 +26,7 @@ class ProcessClient:
         self._calls: set[asyncio.Task[Any]] = set()
         self._is_closed = False
 
-    async def call(self, work: Callable[[RestClient], Awaitable[T]]) -> T:
+    async def call[T](self, work: Callable[[RestClient], Awaitable[T]]) -> T:
         if self._is_closed:
             raise ClosedError(CLOSED)
         task = asyncio.current_task()
@@ -65,16 +63,16 @@ class SyncRequester:
     def wait(self, request: Request, wait: Wait) -> Answer:
         return self.call(lambda rest: rest._requester.wait(request, wait))
 
-    def read(self, request: Request) -> Generator[bytes, None, None]:
+    def read(self, request: Request) -> Generator[bytes]:
         return self.iterate(lambda rest: rest._requester.read(request))
 
-    def events(self, request: Request) -> Generator[ServerSentEvent, None, None]:
+    def events(self, request: Request) -> Generator[ServerSentEvent]:
         return self.iterate(lambda rest: rest._requester.events(request))
 
-    def pages(self, request: Request) -> Generator[Any, None, None]:
+    def pages(self, request: Request) -> Generator[Any]:
         return self.iterate(lambda rest: pages(rest._requester, request))
 
-    def call(self, work: Callable[[RestClient], Awaitable[T]]) -> T:
+    def call[T](self, work: Callable[[RestClient], Awaitable[T]]) -> T:
         """Returns the result of an asynchronous call. Raises ClosedError if the client is closed before it ends."""
         if self._is_closed:
             raise ClosedError(CLOSED)
@@ -85,7 +83,7 @@ class SyncRequester:
         except CancelledError:
             raise ClosedError(CLOSED) from None
 
-    def iterate(self, source: Callable[[RestClient], AsyncIterator[T]]) -> Generator[T, None, None]:
+    def iterate[T](self, source: Callable[[RestClient], AsyncIterator[T]]) -> Generator[T]:
         """Yields the items of an asynchronous iterator, and reads each only when it is asked for. Once this generator is closed or
         dropped, so is the iterator, which the event loop then closes.
         """

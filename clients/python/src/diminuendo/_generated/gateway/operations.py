@@ -20,7 +20,6 @@ from ..._arguments import (
     gathered,
 )
 from ..._output import (
-    Output,
     OutputParser,
     OutputType,
     Parsed,
@@ -1895,7 +1894,7 @@ class TurnsOperations:
         body: TurnResult = answer.body
         return body
 
-    async def run_as(
+    async def run_as[Output](
         self,
         output_type: OutputType[Output],
         *,

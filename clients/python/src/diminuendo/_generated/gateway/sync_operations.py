@@ -20,7 +20,6 @@ from ..._arguments import (
     gathered,
 )
 from ..._output import (
-    Output,
     OutputParser,
     OutputType,
     Parsed,
@@ -1894,7 +1893,7 @@ class SyncTurnsOperations:
         body: TurnResult = answer.body
         return body
 
-    def run_as(
+    def run_as[Output](
         self,
         output_type: OutputType[Output],
         *,
