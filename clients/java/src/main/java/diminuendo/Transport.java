@@ -19,11 +19,8 @@ final class Transport {
   private static final long SLOWEST_UPLINK = 128;
   private static final long WARN_AFTER = 5000;
   private static final Pattern WAIT = Pattern.compile("(?i)\\bwait\\s*=\\s*\"?(\\d{1,9})");
-  private static final ExecutorService TOKEN_THREADS = Executors.newCachedThreadPool(task -> {
-    var thread = new Thread(task, "diminuendo-token");
-    thread.setDaemon(true);
-    return thread;
-  });
+  private static final ExecutorService TOKEN_THREADS =
+      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("diminuendo-token").factory());
 
   final ClientOptions options;
   /** True once the address has responded. Until then, a wrong address must fail without patience. */
