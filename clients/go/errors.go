@@ -96,8 +96,8 @@ func (e *CallError) Unwrap() error { return e.Err }
 
 // HasCode reports whether err is or wraps an [APIError] with a code.
 func HasCode(err error, code ErrorCode) bool {
-	var rejection *APIError
-	return errors.As(err, &rejection) && rejection.Code == code
+	rejection, ok := errors.AsType[*APIError](err)
+	return ok && rejection.Code == code
 }
 
 // errorOf reads the error from a response that is not a success.

@@ -11,8 +11,10 @@ import (
 	"unicode/utf8"
 )
 
-// Ptr returns a pointer to a value, for an optional field.
-func Ptr[T any](value T) *T { return &value }
+// Ptr returns a pointer to a value, for an optional field. It is the same as new(value).
+//
+//go:fix inline
+func Ptr[T any](value T) *T { return new(value) }
 
 // Nullable is a field with three states: absent (the zero value), [Null], or a [Value].
 // In a change, an absent field stays as it is, and null removes it.
@@ -167,11 +169,10 @@ func decodeFields(data []byte, pointer any) error {
 	if err := json.Unmarshal(data, &members); err != nil {
 		return err
 	}
-	target := reflect.ValueOf(pointer).Elem()
-	for index := range target.NumField() {
-		name, _, _ := strings.Cut(target.Type().Field(index).Tag.Get("json"), ",")
+	for field, target := range reflect.ValueOf(pointer).Elem().Fields() {
+		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 		if member, ok := members[name]; ok {
-			if err := Unmarshal(member, target.Field(index).Addr().Interface()); err != nil {
+			if err := Unmarshal(member, target.Addr().Interface()); err != nil {
 				return fmt.Errorf("%s: %w", name, err)
 			}
 		}
@@ -231,10 +232,9 @@ func prepare(value reflect.Value) any {
 
 func prepareFields(value reflect.Value) map[string]any {
 	members := map[string]any{}
-	for index := range value.NumField() {
-		tag, field := value.Type().Field(index).Tag, value.Field(index)
-		name, _, isOptional := strings.Cut(tag.Get("json"), ",")
-		switch zero := tag.Get("zero"); {
+	for declared, field := range value.Fields() {
+		name, _, isOptional := strings.Cut(declared.Tag.Get("json"), ",")
+		switch zero := declared.Tag.Get("zero"); {
 		case name == "", field.IsZero() && isOptional:
 		case !field.IsZero() || zero == "":
 			members[name] = prepare(field)

@@ -65,10 +65,10 @@ func TestExamplesOfTheSpecSurviveARoundTrip(t *testing.T) {
 // collectTypes finds the arguments and results of the methods of services, and the variants of unions.
 func collectTypes(services reflect.Type, types map[reflect.Type]bool) {
 	for _, field := range reflect.VisibleFields(services) {
-		for index := range field.Type.NumMethod() {
-			method := field.Type.Method(index).Type
-			for argument := range method.NumIn() {
-				types[method.In(argument)] = true
+		for declared := range field.Type.Methods() {
+			method := declared.Type
+			for argument := range method.Ins() {
+				types[argument] = true
 			}
 			if result := method.Out(0); result.Kind() == reflect.Pointer {
 				types[result.Elem()] = true

@@ -36,11 +36,10 @@ func restoreFloats(value reflect.Value) {
 	case reflect.Pointer:
 		restoreFloats(value.Elem())
 	case reflect.Struct:
-		for index := range value.NumField() {
-			field := value.Type().Field(index)
+		for field, member := range value.Fields() {
 			isEmbedded := field.Anonymous && field.Type.Kind() == reflect.Struct
 			if (field.IsExported() || isEmbedded) && field.Tag.Get("json") != "-" {
-				restoreFloats(value.Field(index))
+				restoreFloats(member)
 			}
 		}
 	case reflect.Slice, reflect.Array:

@@ -103,9 +103,8 @@ func (r *request) encodeParams() error {
 	if r.params == nil {
 		return nil
 	}
-	params := reflect.ValueOf(r.params)
-	for index := range params.NumField() {
-		tag, value := params.Type().Field(index).Tag, reflect.Indirect(params.Field(index))
+	for field, member := range reflect.ValueOf(r.params).Fields() {
+		tag, value := field.Tag, reflect.Indirect(member)
 		if !value.IsValid() {
 			continue
 		}

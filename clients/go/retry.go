@@ -142,8 +142,8 @@ func (r *request) mayRepeat(failure error) bool {
 func isUncertain(failure error) bool {
 	switch err := failure.(type) {
 	case *ConnectionError:
-		var cause *net.OpError
-		return !errors.As(err, &cause) || cause.Op != "dial"
+		cause, ok := errors.AsType[*net.OpError](err)
+		return !ok || cause.Op != "dial"
 	case *UnexpectedResponseError:
 		return err.Status != http.StatusTooManyRequests
 	}

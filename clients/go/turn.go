@@ -17,7 +17,7 @@ import (
 // ClientTurnID, yields the events of the same turn from its start.
 func (c *Client) StreamTurn(ctx context.Context, sessionID string, turn NewTurn) iter.Seq2[DurableEvent, error] {
 	if turn.ClientTurnID == nil {
-		turn.ClientTurnID = Ptr(rand.Text())
+		turn.ClientTurnID = new(rand.Text())
 	}
 	return sequence(func(yield func(DurableEvent) bool) error {
 		turnID, start, err := c.startTurn(ctx, sessionID, turn)
@@ -41,7 +41,7 @@ func (c *Client) StreamTurn(ctx context.Context, sessionID string, turn NewTurn)
 
 // startTurn returns the ID of the turn, and a position before its first event.
 func (c *Client) startTurn(ctx context.Context, sessionID string, turn NewTurn) (id string, start SessionsEventsStreamParams, err error) {
-	log, err := c.Sessions.Events(ctx, sessionID, SessionsEventsParams{Limit: Ptr[int64](1)})
+	log, err := c.Sessions.Events(ctx, sessionID, SessionsEventsParams{Limit: new(int64(1))})
 	if err != nil {
 		return "", start, err
 	}
@@ -89,7 +89,7 @@ func (c *Client) Allow(ctx context.Context, request *PermissionRequested) error 
 
 // Reject rejects a permission request, unless it has an answer already.
 func (c *Client) Reject(ctx context.Context, request *PermissionRequested) error {
-	return c.answer(ctx, request.SessionID, NewAnswer{RequestID: request.RequestID, Dismissed: Ptr(true)})
+	return c.answer(ctx, request.SessionID, NewAnswer{RequestID: request.RequestID, Dismissed: new(true)})
 }
 
 // Answer answers or dismisses a question, unless it has an answer already. It sets the RequestID.

@@ -73,8 +73,7 @@ func (c *Client) completeJob(ctx context.Context, r *request, result any) error 
 	if err == nil {
 		return nil
 	}
-	var rejection *APIError
-	if errors.As(err, &rejection) && rejection.Turn != nil {
+	if rejection, ok := errors.AsType[*APIError](err); ok && rejection.Turn != nil {
 		job.SessionID = rejection.Turn.SessionID
 	}
 	return &CallError{job.SessionID, r.header.Get(idempotencyKey), err}

@@ -49,8 +49,8 @@ func (c *Client) waitForWork(ctx context.Context, r *request, result any) error 
 }
 
 func isRateLimit(err error) bool {
-	var own *APIError
-	var foreign *UnexpectedResponseError
-	return errors.As(err, &own) && own.Status == http.StatusTooManyRequests && own.Retryable() ||
-		errors.As(err, &foreign) && foreign.Status == http.StatusTooManyRequests
+	own, isOwn := errors.AsType[*APIError](err)
+	foreign, isForeign := errors.AsType[*UnexpectedResponseError](err)
+	return isOwn && own.Status == http.StatusTooManyRequests && own.Retryable() ||
+		isForeign && foreign.Status == http.StatusTooManyRequests
 }

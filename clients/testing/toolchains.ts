@@ -47,7 +47,7 @@ export async function outputOf(cwd: string, [program, ...args]: Command): Promis
 
 /** @param folder becomes a module that uses the SDK */
 export async function buildGo(folder: string, programs: Programs, sdk = GO): Promise<Build> {
-  write(join(folder, "go.mod"), `module example\ngo 1.24\nrequire diminuendo v0.0.0\nreplace diminuendo => ${JSON.stringify(sdk)}\n`);
+  write(join(folder, "go.mod"), `module example\ngo 1.27\nrequire diminuendo v0.0.0\nreplace diminuendo => ${JSON.stringify(sdk)}\n`);
   for (const [name, source] of Object.entries(programs)) write(join(folder, name, "main.go"), source);
   await outputOf(folder, ["go", "build", "-o", "bin/", "./...", "diminuendo/internal/driver"]);
   const program = (name: string): Command => [join(folder, "bin", name)];
@@ -59,7 +59,7 @@ export async function buildJava(folder: string, programs: Programs, sdk = JAVA):
   for (const [name, source] of Object.entries(programs)) write(join(folder, name, "Main.java"), `package ${name}; ${source}`);
   const sources = [...globSync("src/**/*.java", { cwd: sdk }), ...Object.keys(programs).map((name) => join(folder, name, "Main.java"))];
   const classes = ["-cp", [folder, ...JARS].join(":")];
-  const checks = ["-Xlint:all,-path", "-Xdoclint:all,-missing", "-Werror", "-proc:none", "-encoding", "UTF-8"];
+  const checks = ["-Xlint:all,-path", "-Xdoclint:all,-missing", "-Werror", "--release", "25"];
   await outputOf(sdk, ["javac", ...JVM.map((flag) => `-J${flag}`), ...checks, ...classes, "-d", folder, ...sources]);
   const java = (...args: string[]): Command => ["java", ...JVM, ...classes, ...args];
   const tests = sources.flatMap((path) => /^src\/test\/java\/(.+Test)\.java$/.exec(path)?.[1]?.replaceAll("/", ".") ?? []);

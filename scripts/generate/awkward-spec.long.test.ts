@@ -127,7 +127,7 @@ testWith("Go")("Go is formatted, compiles and makes the round trip", async () =>
   const statements = `body, err := client.Awkward.List(ctx)
     if err != nil { log.Fatal(err) }
     body.Langs[1], body.Dog.Friend.(*diminuendo.Cat).Kind = diminuendo.LangCPlusPlus, ""
-    params := diminuendo.AwkwardImportParams{Names: []string{"a,b", "c &d"}, Levels: []int64{2}, Forward: diminuendo.Ptr(true)}
+    params := diminuendo.AwkwardImportParams{Names: []string{"a,b", "c &d"}, Levels: []int64{2}, Forward: new(true)}
     if _, err = client.Awkward.Import(ctx, "a", 7, *body, params); err != nil { log.Fatal(err) }`;
   const build = await buildGo(copy.path("go"), { trip: goProgram(statements, url) }, copy.path("clients/go"));
   await expectRoundTrip(build.program("trip"));

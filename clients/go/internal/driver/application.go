@@ -56,7 +56,7 @@ func (a *application) use(ctx context.Context, c command) (result object, err er
 	case "search":
 		_, err = a.Search.Find(ctx, diminuendo.SearchFindParams{Q: text})
 	case "create":
-		_, err = a.Sessions.Create(ctx, diminuendo.NewSession{AgentType: diminuendo.Ptr("echo"), Name: &text})
+		_, err = a.Sessions.Create(ctx, diminuendo.NewSession{AgentType: new("echo"), Name: &text})
 	case "update":
 		_, err = a.Sessions.Update(ctx, c.SessionID, diminuendo.SessionPatch{Name: &text})
 	case "create_key":

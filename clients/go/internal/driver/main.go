@@ -71,9 +71,9 @@ func perform(ctx context.Context, app *application, c command) (any, error) {
 		params := diminuendo.JournalListStreamParams{Type: c.Type}
 		switch after := c.After.(type) {
 		case float64:
-			params.LastEventID = diminuendo.Ptr(fmt.Sprint(after))
+			params.LastEventID = new(fmt.Sprint(after))
 		case object:
-			params.LastEventID = diminuendo.Ptr(fmt.Sprint(after["sequence"], ":", after["id"]))
+			params.LastEventID = new(fmt.Sprint(after["sequence"], ":", after["id"]))
 		}
 		go report(c, app.Journal.ListStream(ctx, params))
 	default:

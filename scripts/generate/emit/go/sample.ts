@@ -47,7 +47,10 @@ function literal(type: Type, value: unknown, types: TypeTable, canBeNil = type.i
     const rows = members.map(([field, member]) => [`${goName(field.name)}:`, fieldLiteral(field, member, types)]);
     return composite(`${canBeNil || type.kind === "union" ? "&" : ""}diminuendo.${goName(name)}`, rows);
   }
-  if (canBeNil && needsPointer(type)) return wrapped("Ptr", type, value, types);
+  if (canBeNil && needsPointer(type)) {
+    const text = literal(type, value, types, false);
+    return `new(${type.kind === "integer" || type.kind === "number" ? `${qualified(type)}(${text})` : text})`;
+  }
   if (type.kind === "time") return `time.UnixMilli(${new Date(value as string).getTime()})`;
   if (typeof value !== "object") return JSON.stringify(type.kind === "string" || type.kind === "enum" ? String(value) : value);
   const [kind, item] = [Array.isArray(value) ? "list" : "map", "item" in type ? type.item : ({ kind: "mixed" } as const)] as const;
@@ -57,12 +60,10 @@ function literal(type: Type, value: unknown, types: TypeTable, canBeNil = type.i
 
 function fieldLiteral(field: Field, value: unknown, types: TypeTable): string {
   if (!hasThreeStates(field)) return literal(field.type, value, types, !field.isRequired || field.type.isNullable);
-  return value === null ? `diminuendo.Null[${qualified(field.type)}]()` : wrapped("Value", field.type, value, types);
-}
-
-function wrapped(wrapper: string, type: Type, value: unknown, types: TypeTable): string {
+  const { type } = field;
+  if (value === null) return `diminuendo.Null[${qualified(type)}]()`;
   const isInferred = !["integer", "number", "mixed", "union"].includes(type.kind);
-  return `diminuendo.${wrapper}${isInferred ? "" : `[${qualified(type)}]`}(${literal(type, value, types, false)})`;
+  return `diminuendo.Value${isInferred ? "" : `[${qualified(type)}]`}(${literal(type, value, types, false)})`;
 }
 
 function qualified(type: Type): string {
