@@ -5,7 +5,7 @@ import { ROOT } from "../build/bundles.ts";
 import { suiteOf } from "../test/suites.ts";
 import { runStep, type Step } from "./steps.ts";
 
-/* Installs what slow tests need besides Node.js, npm and git. */
+/* Installs what slow tests need besides Node.js, npm, git, Python, Go, Java and Maven. */
 
 /** Debian packages, each with a command that succeeds if it is not needed. */
 const DEBIAN: Readonly<Record<string, string>> = {
@@ -16,7 +16,6 @@ const DEBIAN: Readonly<Record<string, string>> = {
   chromium: "command -v chromium",
   "chromium-headless-shell": "command -v chromium-headless-shell",
   curl: "command -v curl",
-  "default-jdk-headless": "command -v javac",
   "etcd-server": "command -v etcd",
   fish: "command -v fish",
   "git-crypt": "command -v git-crypt",
@@ -25,12 +24,10 @@ const DEBIAN: Readonly<Record<string, string>> = {
   jq: "command -v jq",
   junit4: "ls /usr/share/java/junit4.jar",
   "libjackson2-databind-java": "ls /usr/share/java/jackson-databind.jar",
-  maven: "command -v mvn",
   openssl: "command -v openssl",
   pgbouncer: "command -v pgbouncer",
   postgresql: "ls /usr/lib/postgresql/*/bin/initdb || command -v initdb",
   procps: "command -v ps",
-  "python3-venv": "python3 -c 'import ensurepip, sys, venv; sys.exit(sys.version_info < (3, 11))'",
   systemd: "command -v systemd-analyze",
   "util-linux": "command -v unshare",
   wget: "command -v wget",
@@ -46,7 +43,6 @@ const CONDA_FORGE = {
   POSTGRES_WITH_PGVECTOR: { packages: ["postgresql", "pgvector"], path: "bin", mention: /pgvector/i },
   RECENT_GIT: { packages: ["git>=2.55"], path: "bin", mention: /RECENT_GIT/ },
   ACTIONLINT: { packages: ["actionlint"], path: "bin/actionlint", mention: /ACTIONLINT/ },
-  STATICCHECK: { packages: ["staticcheck=2026.1"], path: "bin/staticcheck", mention: /STATICCHECK/ },
 };
 
 /** Packages with large tools that the root's `npm ci` leaves out, by the suite that uses them. */
@@ -63,7 +59,7 @@ function succeeds(command: string): boolean {
 
 /**
  * Installs the programs that some test files need, and names them in the environment of this process. A test skips if its program
- * cannot be installed, because the machine has no `apt-get` or no `micromamba`.
+ * cannot be installed, because the machine has no `apt-get`, `micromamba` or `go`.
  *
  * @param folder receives the programs that are not installed for the machine or the checkout
  */
@@ -79,19 +75,19 @@ export async function installPrograms(files: readonly string[], folder: string):
   }
 
   const sources = slow.map((path) => readFileSync(join(ROOT, path), "utf8"));
-  const fromCondaForge = async (name: string, packages: readonly string[]) => {
-    const command = ["micromamba", "create", "-y", "-q", "-p", join(folder, name), "-c", "conda-forge", ...packages];
-    steps.push(await runStep(`installation of ${packages.join(" and ")}`, command));
-    return join(folder, name);
-  };
-  const isWanted = (mention: RegExp) => sources.some((source) => mention.test(source)) && succeeds("command -v micromamba");
+  const isWanted = (variable: string, mention: RegExp) => !(variable in process.env) && sources.some((source) => mention.test(source));
   for (const [variable, { packages, path, mention }] of Object.entries(CONDA_FORGE)) {
-    if (!(variable in process.env) && isWanted(mention))
-      process.env[variable] = join(await fromCondaForge(variable.toLowerCase(), packages), path);
+    if (!isWanted(variable, mention) || !succeeds("command -v micromamba")) continue;
+    const prefix = join(folder, variable.toLowerCase());
+    const command = ["micromamba", "create", "-y", "-q", "-p", prefix, "-c", "conda-forge", ...packages];
+    steps.push(await runStep(`installation of ${packages.join(" and ")}`, command));
+    process.env[variable] = join(prefix, path);
   }
-  // Debian's Go is too old. The package `weak` is new in 1.24.
-  if (isWanted(/testWith\("Go"/) && !succeeds("go list weak")) {
-    process.env["PATH"] = `${await fromCondaForge("go", ["go-nocgo=1.26"])}/bin:${process.env["PATH"]}`;
+  // The build on conda-forge cannot read the packages that Go 1.27 compiles.
+  if (isWanted("STATICCHECK", /STATICCHECK/) && succeeds("command -v go")) {
+    const command = ["env", `GOBIN=${folder}`, "go", "install", "honnef.co/go/tools/cmd/staticcheck@v0.8.2"];
+    steps.push(await runStep("installation of staticcheck", command));
+    process.env["STATICCHECK"] = join(folder, "staticcheck");
   }
 
   for (const [suite, args] of Object.entries(PACKAGES)) {
