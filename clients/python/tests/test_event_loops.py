@@ -10,12 +10,10 @@ from diminuendo import ClosedError, ConcordanceClient, ConfigClient, GatewayClie
 
 from .testing.processes import ConcordanceProcess, GatewayProcess
 
-pytestmark = pytest.mark.filterwarnings("ignore::ResourceWarning")
-
 
 @pytest.fixture(autouse=True)
 def collect_sockets() -> Iterator[None]:
-    """A loop that ends while an open client is busy can leave a socket to the garbage collector."""
+    """Collects garbage, so that a leaked socket fails the test that has opened it."""
     yield
     gc.collect()
 
