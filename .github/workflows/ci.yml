@@ -32,9 +32,17 @@ jobs:
           # Tests compare with earlier releases.
           fetch-depth: 0
           persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: clients/go/go.mod
+          cache: false
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
+      - name: Install Python, Java and Maven
+        run: |
+          micromamba create -y -q -p /opt/languages -c conda-forge python=3.15 openjdk=25 maven=3.10
+          echo /opt/languages/bin >> "$GITHUB_PATH"
       - name: Let root use the checkout, and other users create sandboxes
         run: |
           chown -R root: .
