@@ -39,10 +39,13 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - name: Install Python, Java and Maven
+      - name: Install Python and Java
         run: |
-          micromamba create -y -q -p /opt/languages -c conda-forge python=3.15 openjdk=25 maven=3.10
+          micromamba create -y -q -p /opt/languages -c conda-forge python=3.15 openjdk=25
           echo /opt/languages/bin >> "$GITHUB_PATH"
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - name: Let root use the checkout, and other users create sandboxes
         run: |
           chown -R root: .
