@@ -95,7 +95,7 @@ export function requestBy(
  */
 export async function connectBy(route: Route, signal?: AbortSignal): Promise<Socket> {
   const { endpoint, proxy, addresses } = route;
-  const limit = AbortSignal.any([AbortSignal.timeout(CONNECT_MS), ...(signal === undefined ? [] : [signal])]);
+  const limit = connectLimit(signal);
   if (proxy !== null) return closeOnRevocation(route, await tunnel(proxy, endpoint, limit));
   const socket = connect({ ...endpoint, ...pinned(addresses), allowHalfOpen: true, noDelay: true });
   try {
@@ -105,6 +105,10 @@ export async function connectBy(route: Route, signal?: AbortSignal): Promise<Soc
     socket.destroy();
     throw error;
   }
+}
+
+function connectLimit(signal: AbortSignal | undefined): AbortSignal {
+  return AbortSignal.any([AbortSignal.timeout(CONNECT_MS), ...(signal === undefined ? [] : [signal])]);
 }
 
 function whilePermitted(route: Route, request: ClientRequest): ClientRequest {
@@ -156,30 +160,47 @@ export function serverNameOf({ hostname }: URL): string {
 
 /** @param signal of the agent's only request. Node.js does not end a connection attempt of `TunnelAgent` with its request. */
 function agentFor(url: URL, route: Route, options: http.AgentOptions, signal?: AbortSignal): http.Agent {
-  if (route.proxy !== null && schemeOf(url) === "https") return new TunnelAgent(() => connectBy(route, signal), options);
+  if (route.proxy !== null && schemeOf(url) === "https") return new TunnelAgent(() => connectBy(route, signal), options, signal);
   return new (clientOf(route.proxy ?? url).Agent)(options);
 }
 
 /** An agent that speaks TLS inside of tunnels. */
 export class TunnelAgent extends https.Agent {
   readonly #openTunnel: (options: https.RequestOptions) => Promise<Socket> | null;
+  readonly #signal: AbortSignal | undefined;
 
-  /** @param openTunnel returns null for a direct connection */
-  constructor(openTunnel: (options: https.RequestOptions) => Promise<Socket> | null, options: https.AgentOptions = {}) {
+  /**
+   * @param openTunnel returns null for a direct connection
+   * @param signal aborting it ends a handshake
+   */
+  constructor(
+    openTunnel: (options: https.RequestOptions) => Promise<Socket> | null,
+    options: https.AgentOptions = {},
+    signal?: AbortSignal,
+  ) {
     super(options);
+    this.#signal = signal;
     this.#openTunnel = openTunnel;
   }
 
   override createConnection(options: https.RequestOptions, created: (error: Error | null, stream: Duplex) => void): Duplex | undefined {
     const opening = this.#openTunnel(options);
     if (opening === null) return super.createConnection(options) as Duplex;
-    opening
-      .then((socket) => {
-        socket.allowHalfOpen = false;
-        return super.createConnection({ ...options, socket } as https.RequestOptions) as Duplex;
-      })
-      .then((secure) => created(null, secure), created as (error: Error) => void);
+    opening.then((socket) => this.#secure(socket, options)).then((secure) => created(null, secure), created as (error: Error) => void);
     return undefined;
+  }
+
+  /** Completes the handshake, because Node.js fails a request whose connected socket has unread bytes. */
+  async #secure(socket: Socket, options: https.RequestOptions): Promise<Duplex> {
+    socket.allowHalfOpen = false;
+    const secure = super.createConnection({ ...options, socket } as https.RequestOptions) as Duplex;
+    try {
+      await once(secure, "secureConnect", { signal: connectLimit(this.#signal) });
+      return secure;
+    } catch (error) {
+      secure.destroy();
+      throw error;
+    }
   }
 }
 
