@@ -25,7 +25,7 @@ test("the command opens a repository, and the page gets its script", async () =>
   const { stdout, stderr, status } = run("--no-sandbox");
   expect([status, stderr]).toEqual([0, ""]);
   const page = /^Open (\S+)/m.exec(stdout)?.[1] ?? "";
-  const script = /src="([^"]+\.js)"/.exec(await (await fetch(page)).text())?.[1] ?? "";
+  const script = /src="([^"]+\.js)"/.exec(await (await fetch(page, { headers: { accept: "text/html" } })).text())?.[1] ?? "";
   expect((await fetch(new URL(script, page))).headers.get("content-type")).toContain("javascript");
 });
 

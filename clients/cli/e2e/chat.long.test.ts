@@ -271,7 +271,7 @@ test("who joins while a turn of someone else waits sees it, and may answer", asy
   const second = await chat(gateway, "--session", await first.sessionId());
   await second.printed(/\? Run node/);
   expect(second.conversation).toMatch(
-    /^A turn is running\. Its output so far:\nI write a small program[\s\S]*Shall I run it\?\n+\? Run node/,
+    /^Plan\n( {2}\[.\] .*\n){4}A turn is running\. Its output so far:\nI write a small program[\s\S]*Shall I run it\?\n+\? Run node/,
   );
   second.type("1");
   await first.printed(/\? Whom should/);

@@ -89,15 +89,18 @@ test("the changes follow an edit from outside, a commit of the same files, a bas
   const { id } = await registerRepository(gateway, { kind: "folder", location: folder });
   const { page, complaints } = await openConsole(await useBrowser(), `${gateway.url}/?repository=${id}`);
   let whileOffline: (() => Promise<void>) | null = null;
-  await page.routeWebSocket(/\/ws$/, (socket) =>
+  await page.routeWebSocket(/\/ws$/, (socket) => {
+    // Only from the turn's start on, because the page may reconnect after a jump of its clock.
+    let isLosing = false;
     socket.connectToServer().onMessage(async (message) => {
-      if (whileOffline === null) return socket.send(message);
+      isLosing ||= whileOffline !== null && message.includes('"type":"turn_started"');
+      if (!isLosing) return socket.send(message);
       if (!message.includes('"type":"turn_complete"')) return;
-      await whileOffline();
-      await socket.close({ code: 1012 });
+      await whileOffline?.();
       whileOffline = null;
-    }),
-  );
+      await socket.close({ code: 1012 });
+    });
+  });
   await page.reload();
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.clock.install();

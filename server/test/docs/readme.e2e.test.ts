@@ -23,7 +23,7 @@ test("the excerpt is a whole declaration of the spec, without its description", 
 });
 
 test("the README names the versions of Node that the package requires and installs", () => {
-  expect(README.text).toContain(`\`${manifest.engines.node}\``);
+  expect(README.text).toContain(`Node ${manifest.engines.node.replace(/^>=/, "")} or newer`);
   expect(README.text).toContain(`installs Node ${Number.parseInt(manifest.devDependencies.node, 10)} `);
 });
 
