@@ -55,16 +55,16 @@ export class SessionDrivers {
     const { devMode, sandboxPolicy } = this.#options;
     // The image of another launcher may lack it.
     const hasOwnPrograms = sandboxPolicy.isolationOf(session.agentType)?.launcher.kind === "command";
-    const hasLfs = !hasOwnPrograms && (await findProgram("git-lfs", process.env["PATH"] ?? "")) !== null;
-    const others = { ...NO_DRIVERS, hasLfs };
-    if (!devMode) return others;
-    return this.#ofUser(tenantId, session, hasLfs).catch((error: unknown) => {
-      if (error instanceof GitError || error instanceof GatewayError) return others;
+    const isLfsInstalled = async () => !hasOwnPrograms && (await findProgram("git-lfs", process.env["PATH"] ?? "")) !== null;
+    const others = async () => ({ ...NO_DRIVERS, hasLfs: await isLfsInstalled() });
+    if (!devMode) return others();
+    return this.#ofUser(tenantId, session, isLfsInstalled).catch((error: unknown) => {
+      if (error instanceof GitError || error instanceof GatewayError) return others();
       throw error;
     });
   }
 
-  async #ofUser(tenantId: string, session: GitSession, isLfsInstalled: boolean): Promise<Drivers> {
+  async #ofUser(tenantId: string, session: GitSession, isLfsInstalled: () => Promise<boolean>): Promise<Drivers> {
     const { layout } = this.#options.storage;
     const folder = await this.#folderOf(tenantId, session);
     const all: FolderSettings = folder === null ? { usable: await globalSettings(), withheld: [] } : await settingsOf(folder);
@@ -87,12 +87,12 @@ export class SessionDrivers {
       if (![...usable, ...unaccepted].some((setting) => driverOf(setting) === driver)) withheld.set(driver, GONE);
     }
     const wantsLfs = folder === null || [...all.usable, ...all.withheld].some(({ key }) => /^filter\.lfs\.(clean|process)$/.test(key));
-    if (wantsLfs && !isLfsInstalled) withheld.set("filter.lfs", NO_LFS);
+    const hasLfs = wantsLfs && (await isLfsInstalled());
+    if (wantsLfs && !hasLfs) withheld.set("filter.lfs", NO_LFS);
 
     const keys = folder !== null && common !== null && allowed.length > 0 && (await hasConsent(folder)) ? await keysIn(common) : null;
     const readable = [...(await programPaths(allowed.filter(mayNameFiles), root)), ...(keys === null || isInPlace ? [] : [keys])];
     const settings = [...plainSettings(all.usable, isInPlace), ...allowed].map(({ key, value }) => ({ key, value }));
-    const hasLfs = wantsLfs && isLfsInstalled;
     return { settings, globalAttributes, localAttributes, keys, readable, hasLfs, withheld, isComplete: folder !== null };
   }
 

@@ -64,7 +64,7 @@ export class FolderAccess {
 }
 
 async function realPaths(paths: readonly string[]): Promise<string[]> {
-  const found = await Promise.all(paths.map((path) => realpath(path).catch(() => [])));
+  const found = await Promise.all([...new Set(paths)].map((path) => realpath(path).catch(() => [])));
   return [...new Set(found.flat())];
 }
 
