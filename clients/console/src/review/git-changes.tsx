@@ -76,7 +76,7 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
     // An earlier turn does not show the current files.
     if (isOfTurn && turnId !== lastTurnId) return;
     allLooks.set(sessionId, withLook(looks, { checkpoint: shown.checkpoint, tree: shown.to, turnId: lastTurnId }));
-  }, [shown, isBehind, isIdle]);
+  }, [shown, isBehind, isIdle, route]);
   useEffect(() => {
     shownFiles.value = !awaitsApproval || shown === null || isOfTurn || isBehind ? null : { tree: shown.to, reload };
     return () => {
