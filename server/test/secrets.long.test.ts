@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import { startEndpoint } from "../agents/model/testing/start-endpoint.ts";
+import { entriesBelow } from "../core/util/files.ts";
 import { GatewayProcess } from "./fixtures/gateway-process.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 import { TestClient } from "./fixtures/test-client.ts";
@@ -48,7 +49,7 @@ const PLACES: Readonly<Record<string, (used: Used) => Promise<string> | string>>
 };
 
 async function contentsOf(folder: string, isWanted: (path: string) => boolean): Promise<string> {
-  const entries = await readdir(folder, { recursive: true, withFileTypes: true });
+  const entries = await entriesBelow(folder);
   const paths = entries.filter((entry) => entry.isFile()).map(({ parentPath, name }) => join(parentPath, name));
   const texts = await Promise.all(paths.filter(isWanted).map((path) => readFile(path, "latin1").catch(() => "")));
   expect(texts.join("").length, folder).toBeGreaterThan(1000);

@@ -1,5 +1,6 @@
 import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, dirname, join, matchesGlob, relative } from "node:path";
+import { entriesBelow } from "../../core/util/files.ts";
 import { isWithin, nullIfMissing } from "../../files/workspace/workspace-path.ts";
 import type { HomeFile } from "../process/isolation.ts";
 import { readHomeFile } from "./home-files.ts";
@@ -60,7 +61,7 @@ export async function existingFiles(files: readonly HomeFile[]): Promise<HomeFil
 
 /** Returns the paths of all entries below a subfolder that are not folders, relative to the outer folder. */
 export async function filesBelow(folder: string, path: string): Promise<string[]> {
-  const entries = await readdir(join(folder, path), { recursive: true, withFileTypes: true }).catch(() => []);
+  const entries = await entriesBelow(join(folder, path)).catch(() => []);
   return entries.flatMap((entry) => (entry.isDirectory() ? [] : relative(folder, join(entry.parentPath, entry.name)))).sort();
 }
 
@@ -81,7 +82,7 @@ async function followSymlinks(source: HomeFile["source"]): Promise<HomeFile["sou
 }
 
 async function filesIn(folder: string): Promise<HomeFile[]> {
-  const entries = (await readdir(folder, { recursive: true, withFileTypes: true }).catch(nullIfMissing)) ?? [];
+  const entries = (await entriesBelow(folder).catch(nullIfMissing)) ?? [];
   const paths = entries.filter((entry) => entry.isFile()).map(({ parentPath, name }) => relative(folder, join(parentPath, name)));
   return paths.map((path) => ({ path, source: { folder, path } }));
 }

@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
-import { closeSync, fsyncSync, openSync } from "node:fs";
-import { type FileHandle, open, readdir, readFile } from "node:fs/promises";
+import { closeSync, type Dirent, fsyncSync, openSync } from "node:fs";
+import { type FileHandle, open, opendir, readdir, readFile } from "node:fs/promises";
 import { dirname, resolve, sep } from "node:path";
 
 /** Errors for a path that is gone, for a folder that may only be traversed, and of file systems that cannot sync folders. */
@@ -15,6 +15,11 @@ export function nullIfAbsent(error: NodeJS.ErrnoException): null {
 /** Returns the names in a folder; none if it does not exist. */
 export async function namesIn(folder: string): Promise<string[]> {
   return (await readdir(folder).catch(nullIfAbsent)) ?? [];
+}
+
+/** Returns the entries of a folder and its subfolders. Unlike a recursive `readdir`, it does not enter symlinks. */
+export async function entriesBelow(folder: string): Promise<Dirent[]> {
+  return Array.fromAsync(await opendir(folder, { recursive: true }));
 }
 
 /** Returns the text of a file; null if there is none. */

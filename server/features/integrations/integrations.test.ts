@@ -1,8 +1,9 @@
-import { readdir, readFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Integration, ProblemDetails } from "../../../generated/gateway/types.ts";
 import { modelValidator } from "../../../spec/test/reference-validators.ts";
+import { entriesBelow } from "../../core/util/files.ts";
 import { GITHUB_TOKEN, MockGithub } from "../../repositories/hosts/github/testing/mock-github.ts";
 import { useGateway } from "../../test/fixtures/shared-gateway.ts";
 import { startTestGateway, type TestGateway } from "../../test/fixtures/test-gateway.ts";
@@ -33,7 +34,7 @@ test("a service is connected with a token that it accepts, shown without it, and
 
   const { text: audit } = await call(gateway, "GET", "/api/v1/audit");
   expect(audit).toContain("integration.connected");
-  const files = await readdir(gateway.dataDir, { recursive: true, withFileTypes: true });
+  const files = await entriesBelow(gateway.dataDir);
   const stored = await Promise.all(
     files.filter((file) => file.isFile()).map((file) => readFile(join(file.parentPath, file.name), "latin1").catch(() => "")),
   );

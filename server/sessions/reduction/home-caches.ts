@@ -1,6 +1,7 @@
 import { readdir, rename } from "node:fs/promises";
 import { join } from "node:path";
 import { WORKSPACE_CACHE } from "../../agents/home/package-caches.ts";
+import { entriesBelow } from "../../core/util/files.ts";
 import { removeTreeInside } from "../../files/workspace/workspace.ts";
 import { withEntry } from "../../files/workspace/workspace-path.ts";
 import { nullIfUnreadable } from "./rebuildable.ts";
@@ -22,7 +23,7 @@ export async function homeCaches(home: string): Promise<string[]> {
     withEntry(home, path, { follows: "none" }, async ({ location, facts }) => {
       if (!facts?.isDirectory()) return false;
       // No registry has what `mvn install` has put there.
-      const entries = path === MAVEN ? await readdir(location, { recursive: true, withFileTypes: true }) : [];
+      const entries = path === MAVEN ? await entriesBelow(location) : [];
       return !entries.some(({ name }) => name === "maven-metadata-local.xml");
     }).catch(nullIfUnreadable);
   const names = (await readdir(home).catch(nullIfUnreadable)) ?? [];

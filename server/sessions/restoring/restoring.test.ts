@@ -4,6 +4,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ScriptedAgents } from "../../agents/testing/scripted-agents.ts";
 import { Layout } from "../../core/storage/data-folder/layout.ts";
+import { entriesBelow } from "../../core/util/files.ts";
 import { StagedRestore } from "../../files/workspace/versions/staged-restore.ts";
 import { type SharedGatewayOptions, useGateway } from "../../test/fixtures/shared-gateway.ts";
 import type { TestClient } from "../../test/fixtures/test-client.ts";
@@ -48,7 +49,7 @@ async function change(workspace: string, files: Files): Promise<void> {
 
 /** Returns all files of a folder with their contents. */
 async function filesIn(workspace: string): Promise<Record<string, string>> {
-  const entries = await readdir(workspace, { recursive: true, withFileTypes: true });
+  const entries = await entriesBelow(workspace);
   const paths = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
   return Object.fromEntries(await Promise.all(paths.map(async (path) => [path.slice(workspace.length + 1), await readFile(path, "utf8")])));
 }

@@ -1,7 +1,8 @@
-import { readdir, readFile, stat } from "node:fs/promises";
+import { readFile, stat } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { StorageError } from "../../../../packages/event-log/storage-error.ts";
 import type { KeyRing } from "../../../core/config/environment.ts";
+import { entriesBelow } from "../../../core/util/files.ts";
 import { ON_DISK } from "../../../core/util/small-files.ts";
 import type { Query } from "../../database/database.ts";
 import { findEntries, KEY_FILES } from "./key-paths.ts";
@@ -33,6 +34,6 @@ export async function restoreKeyFiles(query: Query, folder: string, keys: KeyRin
 
 async function filesAt(path: string): Promise<string[]> {
   if ((await stat(path)).isFile()) return [path];
-  const entries = await readdir(path, { recursive: true, withFileTypes: true });
+  const entries = await entriesBelow(path);
   return entries.filter((entry) => entry.isFile()).map(({ parentPath, name }) => join(parentPath, name));
 }

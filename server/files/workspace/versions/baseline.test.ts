@@ -4,6 +4,7 @@ import { chmod, mkdir, readdir, readFile, rm, stat, unlink, writeFile } from "no
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import type { FileChanged, TurnComplete } from "../../../../generated/gateway/types.ts";
+import { entriesBelow } from "../../../core/util/files.ts";
 import { openTestSessions } from "../../../sessions/testing/test-sessions.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { Work } from "../testing/work.ts";
@@ -12,7 +13,7 @@ const sha256 = (bytes: Buffer | string) => createHash("sha256").update(bytes).di
 
 const blobsOf = async (work: Work) => {
   const folder = join(work.gateway.dataDir, "sessions", work.sessionId, "blobs");
-  const entries = existsSync(folder) ? await readdir(folder, { recursive: true, withFileTypes: true }) : [];
+  const entries = existsSync(folder) ? await entriesBelow(folder) : [];
   return entries.filter((entry) => entry.isFile()).map(({ name }) => name);
 };
 

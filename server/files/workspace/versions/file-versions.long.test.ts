@@ -1,10 +1,11 @@
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { mkdir, open, readdir, rename, rm, symlink, truncate, unlink, writeFile } from "node:fs/promises";
+import { mkdir, open, rename, rm, symlink, truncate, unlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { useSample } from "../../../../scripts/test/sample.ts";
+import { entriesBelow } from "../../../core/util/files.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { Work } from "../testing/work.ts";
@@ -164,7 +165,7 @@ test("equal content is stored once, and no temporary files remain", async () => 
   const work = await Work.begin(useGateway);
   await work.turn(() => Promise.all(Array.from({ length: 10 }, (_, index) => work.write(`file-${index}`, "the same"))));
   const blobs = join(work.gateway.dataDir, "sessions", work.sessionId, "blobs");
-  const files = (await readdir(blobs, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
+  const files = (await entriesBelow(blobs)).filter((entry) => entry.isFile());
   expect(files.map(({ name }) => name)).toEqual([sha256("the same")]);
 });
 

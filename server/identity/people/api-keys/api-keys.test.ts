@@ -1,9 +1,10 @@
-import { readdir, readFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { CLOSE_CODES } from "../../../../generated/gateway/close-codes.ts";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import type { ApiKey, ApiKeyWithSecret, AuditPage, Permission } from "../../../../generated/gateway/types.ts";
+import { entriesBelow } from "../../../core/util/files.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 import { TestClient } from "../../../test/fixtures/test-client.ts";
 import { startTestGateway, type TestGateway } from "../../../test/fixtures/test-gateway.ts";
@@ -60,7 +61,7 @@ test("the gateway stores neither the key nor a hash that could be checked withou
   const gateway = await startTestGateway({ withTokens: true });
   const { key } = await create(gateway);
   await gateway.close();
-  const files = await readdir(gateway.dataDir, { recursive: true, withFileTypes: true });
+  const files = await entriesBelow(gateway.dataDir);
   const contents = await Promise.all(files.filter((file) => file.isFile()).map((file) => readFile(join(file.parentPath, file.name))));
   expect(contents.length).toBeGreaterThan(3);
   expect(contents.some((content) => content.includes(key.slice(13)))).toBe(false);

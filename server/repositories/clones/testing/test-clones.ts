@@ -1,8 +1,9 @@
 import { createHash } from "node:crypto";
-import { readdir, readFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
 import type { NewSession, Session } from "../../../../generated/gateway/types.ts";
+import { entriesBelow } from "../../../core/util/files.ts";
 import { runShell, shellAgents } from "../../../test/fixtures/git-repository.ts";
 import { useGateway } from "../../../test/fixtures/shared-gateway.ts";
 
@@ -39,7 +40,7 @@ export async function startClones(env: Record<string, string> = {}, dataDir?: st
 
 /** Returns the path of each entry below a folder, with the hash of each file. */
 export async function fingerprint(folder: string): Promise<string[]> {
-  const entries = await readdir(folder, { recursive: true, withFileTypes: true });
+  const entries = await entriesBelow(folder);
   const lines = entries.map(async (entry) => {
     const path = join(entry.parentPath, entry.name);
     const content = entry.isFile() ? await readFile(path) : "";

@@ -1,8 +1,9 @@
 import { execFileSync } from "node:child_process";
-import { readdir, readFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
 import type { FileChanged, TurnComplete } from "../../../../generated/gateway/types.ts";
+import { entriesBelow } from "../../../core/util/files.ts";
 import type { Work } from "../../../files/workspace/testing/work.ts";
 import { fileSystemTime } from "../../../files/workspace/versions/earlier-state.ts";
 
@@ -32,7 +33,7 @@ export async function rewind(
 /** Returns the regular files of the workspace with their contents. */
 export async function filesOf(work: Work): Promise<Record<string, string>> {
   const root = join(work.at(""), ".");
-  const entries = await readdir(root, { recursive: true, withFileTypes: true });
+  const entries = await entriesBelow(root);
   const paths = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
   return Object.fromEntries(
     await Promise.all(paths.map(async (path) => [path.slice(root.length + 1), (await readFile(path, "utf8")).trim()])),
