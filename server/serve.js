@@ -7,7 +7,9 @@ const isPlain = process.execArgv.length === 0 && !process.env.NODE_OPTIONS && !p
 if (isPlain && /\/server\/(serve\.js|main\.ts)$/.test(process.argv[1])) {
   const { ALLOCATOR, HEAP_FLAGS } = await import("./core/config/memory.ts");
   flushCompileCache();
-  process.execve?.(process.execPath, [process.execPath, ...HEAP_FLAGS, ...process.argv.slice(1)], { ...ALLOCATOR, ...process.env });
+  // `main.ts` would load the type stripper again, which stays in memory.
+  const args = [process.argv[1].replace(/main\.ts$/, "serve.js"), ...process.argv.slice(2)];
+  process.execve?.(process.execPath, [process.execPath, ...HEAP_FLAGS, ...args], { ...ALLOCATOR, ...process.env });
 }
 const { useBundle } = await import("../packages/bundle/bundle.js");
 const { start } = await import(useBundle(new URL("./dist/", import.meta.url), "start") ?? "./app/start.ts");

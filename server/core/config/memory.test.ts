@@ -21,18 +21,19 @@ test("npm start replaces its shell, so that signals reach the gateway, and the u
 
 test("a gateway without options of Node.js applies the memory settings in the same process", async () => {
   const cwd = await temporaryFolder();
-  for (const path of ["package.json", "server/serve.js", "server/core/config/memory.ts"]) {
+  for (const path of ["package.json", "server/main.ts", "server/serve.js", "server/core/config/memory.ts"]) {
     cpSync(new URL(`../../../${path}`, import.meta.url), join(cwd, path));
   }
   mkdirSync(join(cwd, "packages/bundle"), { recursive: true });
   const printing =
-    "const { ppid, execArgv, argv, env } = process; console.log(JSON.stringify({ ppid, execArgv, args: argv.slice(2), env }))";
+    "const { ppid, execArgv, argv, env } = process; console.log(JSON.stringify({ ppid, execArgv, args: argv.slice(1), env }))";
   writeFileSync(join(cwd, "packages/bundle/bundle.js"), `${printing}; process.exit()`);
   writeFileSync(join(cwd, "importer.js"), 'import "./server/serve.js"');
   const started = (args: string[], env = {}) => JSON.parse(execFileSync(process.execPath, args, { cwd, env, encoding: "utf8" }));
   const own = { MALLOC_ARENA_MAX: "8" };
-  const expected = { ppid: process.pid, execArgv: HEAP_FLAGS, args: ["a"], env: { ...ALLOCATOR, ...own } };
+  const expected = { ppid: process.pid, execArgv: HEAP_FLAGS, args: [join(cwd, "server/serve.js"), "a"], env: { ...ALLOCATOR, ...own } };
   expect(started(["server/serve.js", "a"], own)).toMatchObject(expected);
+  expect(started(["server/main.ts", "a"], own)).toMatchObject(expected);
   expect(started(["--no-warnings", "server/serve.js"]).execArgv).toEqual(["--no-warnings"]);
   expect(started(["server/serve.js"], { NODE_OPTIONS: "--max-semi-space-size=32" }).execArgv).toEqual([]);
   expect(started(["importer.js"]).execArgv).toEqual([]);
