@@ -30,16 +30,20 @@ test("sections before an unreadable one are applied exactly once", async () => {
   expect(stage.lastSeq(sessionId)).toBe(2);
 });
 
-test("the database of a session releases its cache after it is loaded, and after each portion", async () => {
+test("the database of a session releases its cache last, after it is loaded and after each portion", async () => {
   const stage = await WriterStage.set();
   const sessionId = await stage.session();
-  let releases = 0;
-  stage.pool.get({ kind: "session", sessionId }).releaseCache = () => void releases++;
+  const database = stage.pool.get({ kind: "session", sessionId });
+  const [release, statement] = [vi.spyOn(database, "releaseCache"), vi.spyOn(database, "statement")];
+  const expectReleases = (count: number) => {
+    expect(release).toHaveBeenCalledTimes(count);
+    expect(release.mock.invocationCallOrder.at(-1)).toBeGreaterThan(Math.max(...statement.mock.invocationCallOrder));
+  };
   stage.applier.hydrate(TENANT, sessionId);
-  expect(releases).toBe(1);
+  expectReleases(1);
   stage.applier.ingest(await stage.write(0, [events(sessionId, 1), events(sessionId, 2)]));
   expect(stage.applier.applyAll()).toEqual([]);
-  expect(releases).toBe(2);
+  expectReleases(2);
 });
 
 test("new databases are written whole, each with its own events, and keep their epoch when they are opened", async () => {

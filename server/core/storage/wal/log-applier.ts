@@ -383,10 +383,10 @@ export class LogApplier {
     const sections = backlog.sections.map(({ section }) => section);
     const write = (database: OpenDatabase, file?: string) => {
       const rowOf = () => readSession(database) ?? createSession(database, sessionId, backlog.tenantId, registered.epoch, file);
-      const row = applySections(database, rowOf, sections);
-      // The next portion needs only a few of the pages, and hundreds of databases may be open.
+      const projection = projectionOf(database, sessionId, applySections(database, rowOf, sections));
+      // Hundreds of databases may be open. Release last, because any read makes SQLite allocate 20 pages again.
       database.releaseCache();
-      return projectionOf(database, sessionId, row);
+      return projection;
     };
     const created = backlog.bytes < PORTION_BYTES ? this.#pool.create(sessionId, write) : undefined;
     const projected = created ?? write(this.#pool.get({ kind: "session", sessionId }));
