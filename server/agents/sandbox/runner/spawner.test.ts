@@ -1,8 +1,9 @@
 import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { buffer, text } from "node:stream/consumers";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { promisify } from "node:util";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { signalGroup } from "../../process/process-group.ts";
 import { groupOf } from "../../process/process-table.ts";
 import { startBySpawner } from "./spawner.ts";
@@ -57,4 +58,21 @@ test("a process waits for its programs, but not for the idle spawner", async () 
     }`;
   const { stdout } = await promisify(execFile)(process.execPath, ["--input-type=module", "--eval", script], { timeout: 100_000 });
   expect(stdout).toBe("done\n".repeat(2));
+});
+
+test("the spawner exits soon after a lone program, and stays for programs that follow each other", async () => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  vi.resetModules();
+  const fresh = await import("./spawner.ts");
+  const runAndWait = async () => {
+    const program = await fresh.startBySpawner({ command: "echo $PPID", args: [], cwd: "/", env: {}, shell: true });
+    const [parent] = await Promise.all([text(program.stdout), text(program.stderr), program.ended]);
+    await nextTurn();
+    vi.advanceTimersByTime(60_000);
+    return Number(parent);
+  };
+  const [first, second, third] = [await runAndWait(), await runAndWait(), await runAndWait()];
+  expect(second).not.toBe(first);
+  expect(third).toBe(second);
 });

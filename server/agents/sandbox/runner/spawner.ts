@@ -9,6 +9,8 @@ import { RunnerConnection } from "./runner-connection.ts";
 
 /** Time in ms after the last program at which the runner exits. */
 const IDLE_MS = 300_000;
+/** The same after a lone program: one without another in the `IDLE_MS` before it. An idle runner takes 60 MiB. */
+const LONE_IDLE_MS = 2000;
 /** Time in ms for a reply. This runner is trusted, so only a machine that has stalled exceeds it. */
 const REPLY_MS = 600_000;
 
@@ -27,6 +29,7 @@ class Spawner {
   /** Programs that are starting, or whose output has not ended. */
   #users = 0;
   #idle: NodeJS.Timeout | undefined;
+  #idleMs = IDLE_MS;
 
   constructor() {
     this.#child.on("error", () => this.#connection.close("it could not be started")).unref();
@@ -41,7 +44,9 @@ class Spawner {
     return this.#connection.isClosed;
   }
 
-  async start(command: Command): Promise<RunningProcess> {
+  /** @param idleMs time after the last program at which the runner exits */
+  async start(command: Command, idleMs: number): Promise<RunningProcess> {
+    this.#idleMs = idleMs;
     this.#count(1);
     const program = await this.#client.start(command).catch((error: unknown) => {
       this.#count(-1);
@@ -57,12 +62,14 @@ class Spawner {
   #count(change: number): void {
     this.#users += change;
     clearTimeout(this.#idle);
-    if (this.#users === 0) this.#idle = setTimeout(() => this.#connection.close("it was idle"), IDLE_MS).unref();
+    if (this.#users === 0) this.#idle = setTimeout(() => this.#connection.close("it was idle"), this.#idleMs).unref();
     for (const pipe of [this.#child.stdin, this.#child.stdout]) this.#users === 0 ? pipe.unref() : pipe.ref();
   }
 }
 
 let spawner: Spawner | undefined;
+/** Time at which the last program was started, as returned by `performance.now()`. */
+let lastStart = Number.NEGATIVE_INFINITY;
 
 /**
  * Like `ProcessGroup.start`, but a small process forks in place of this one. A fork blocks the event loop for a time that grows with the
@@ -73,7 +80,9 @@ export async function startBySpawner(command: Command): Promise<RunningProcess> 
   guard?.expectProcesses();
   await whenNotHeld();
   if (spawner === undefined || spawner.isClosed) spawner = new Spawner();
-  const program = await spawner.start({ ...command, cwd: resolve(command.cwd), env: { ...command.env, ...guard?.environment } });
+  const idleMs = performance.now() - lastStart > IDLE_MS ? LONE_IDLE_MS : IDLE_MS;
+  lastStart = performance.now();
+  const program = await spawner.start({ ...command, cwd: resolve(command.cwd), env: { ...command.env, ...guard?.environment } }, idleMs);
   if (guard !== null) void program.ended.then(guard.watch(program.pid));
   return program;
 }
