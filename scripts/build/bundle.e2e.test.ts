@@ -107,3 +107,13 @@ test("the command of a checkout runs its bundle, and the sources after an edit",
   await writeFile(join(cli, "chat.ts"), "console.log('edited')");
   expect(run()).toBe("edited\n");
 });
+
+test("the bundled ACP SDK opens no message channel", async () => {
+  await updateBundle(GATEWAY);
+  const files = (await bundleFiles(GATEWAY)).filter((file) => file.endsWith(".js"));
+  const codes = await Promise.all(files.map((file) => readFile(new URL(file, GATEWAY.folder), "utf8")));
+  const copies = codes.filter((code) => code.includes("function nextTask("));
+  expect(copies).not.toEqual([]);
+  for (const code of copies)
+    expect(/const MessageChannel\S* = (void 0|undefined)/.test(code) || !code.includes("MessageChannel")).toBe(true);
+});

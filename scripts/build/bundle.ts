@@ -13,6 +13,11 @@ const EXTERNAL = ["better-sqlite3", "bufferutil", "utf-8-validate"];
 /** Parts of Fastify for schemas and for tests, which the gateway never loads. */
 const UNUSED = ["@fastify/ajv-compiler", "@fastify/fast-json-stringify-compiler", "light-my-request"];
 const PACKAGE = /^.*\/node_modules\/(@[^/]+\/)?[^/]+\//;
+/**
+ * A module of the ACP SDK that waits for a `MessageChannel` after each message, or for `setImmediate` if there is none. The first event
+ * of a channel would load all of `fetch` into the agent host.
+ */
+const WITHOUT_CHANNEL = "/@agentclientprotocol/sdk/dist/core/jsonrpc.js";
 const TRACES = "packages/bundle/stack-traces.js";
 const BUILDERS = [TRACES, "scripts/build/bundle.ts", "scripts/build/bundles.ts", "scripts/build/licences.ts"];
 /** With a hash, so that a running process never loads a file of another version. */
@@ -105,6 +110,7 @@ async function combine(
     // The files of a package change only with its version.
     if (id.startsWith(ROOT)) read.add(relative(ROOT, PACKAGE.exec(id)?.[0].concat("package.json") ?? id));
     if (relative(ROOT, id) === bundle.index) return { code: withStaticImports(code), map: null };
+    if (id.endsWith(WITHOUT_CHANNEL)) return { code: `${code}\nconst MessageChannel = undefined;`, map: null };
     return code.includes("import.meta.url") ? { code: relocate(code, id, dir, [bundle]), map: null } : null;
   };
   const { output } = await build({
