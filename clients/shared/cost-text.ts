@@ -1,25 +1,22 @@
 import type { TurnUsage } from "#sdk";
 
-const CENTS = { maximumFractionDigits: 2, useGrouping: false } as const;
-const small = new Intl.NumberFormat("en", { maximumSignificantDigits: 2 });
-const nearest = new Intl.NumberFormat("en", CENTS);
-const money = new Intl.NumberFormat("en", { ...CENTS, minimumFractionDigits: 2 });
-const downward = new Intl.NumberFormat("en", { ...CENTS, roundingMode: "floor" });
+// Options instead of formatters, because creating the first one would slow down the start of every command.
+const CENTS: Intl.NumberFormatOptions = { maximumFractionDigits: 2, useGrouping: false };
 
 /** Rounds a decimal amount to two places. One below 0.01 keeps two digits, so that it does not look like zero. Pure. */
-export function roundedAmount(amount: string, format = nearest): string {
+export function roundedAmount(amount: string, format: Intl.NumberFormatOptions = {}): string {
   const value = Number(amount);
-  return (Math.abs(value) < 0.01 ? small : format).format(value);
+  return value.toLocaleString("en", Math.abs(value) < 0.01 ? { maximumSignificantDigits: 2 } : { ...CENTS, ...format });
 }
 
 /** Rounds the credits that are available downward, so that they cover what they seem to cover. Pure. */
 export function roundedBalance(credits: string): string {
-  return roundedAmount(credits, downward);
+  return roundedAmount(credits, { roundingMode: "floor" });
 }
 
 /** Formats a cost that an agent reports. Pure. */
 export function moneyText({ amount, currency }: { readonly amount: string; readonly currency: string }): string {
-  return `${roundedAmount(amount, money)} ${currency}`;
+  return `${roundedAmount(amount, { minimumFractionDigits: 2 })} ${currency}`;
 }
 
 /** Formats credits that were spent or reserved. Pure. */

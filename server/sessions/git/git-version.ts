@@ -26,9 +26,11 @@ export async function gitVersion(env: Readonly<NodeJS.ProcessEnv> = process.env)
   return version;
 }
 
-/** Pure. */
+/** Compares versions such as `2.39.5`. A collator would take longer to load than git takes to start. Pure. */
 export function isOlder(version: string, than: string): boolean {
-  return version.localeCompare(than, "en", { numeric: true }) < 0;
+  const own = version.split(".");
+  const differences = than.split(".").map((part, index) => Number(own[index] ?? 0) - Number(part));
+  return (differences.find((difference) => difference !== 0) ?? 0) < 0;
 }
 
 /** Returns why the machine's git is insufficient, and what to do; null if it suffices. */
