@@ -45,6 +45,8 @@ const LOCKED = "The folder is locked, so the files would not be encrypted. Run g
  */
 export class SessionDrivers {
   readonly #options: SessionDriversOptions;
+  /** Path at which `git-lfs` was last found. */
+  #lfs: string | null = null;
 
   constructor(options: SessionDriversOptions) {
     this.#options = options;
@@ -55,7 +57,7 @@ export class SessionDrivers {
     const { devMode, sandboxPolicy } = this.#options;
     // The image of another launcher may lack it.
     const hasOwnPrograms = sandboxPolicy.isolationOf(session.agentType)?.launcher.kind === "command";
-    const isLfsInstalled = async () => !hasOwnPrograms && (await findProgram("git-lfs", process.env["PATH"] ?? "")) !== null;
+    const isLfsInstalled = async () => !hasOwnPrograms && (await this.#findLfs()) !== null;
     const others = async () => ({ ...NO_DRIVERS, hasLfs: await isLfsInstalled() });
     if (!devMode) return others();
     return this.#ofUser(tenantId, session, isLfsInstalled).catch((error: unknown) => {
@@ -94,6 +96,11 @@ export class SessionDrivers {
     const readable = [...(await programPaths(allowed.filter(mayNameFiles), root)), ...(keys === null || isInPlace ? [] : [keys])];
     const settings = [...plainSettings(all.usable, isInPlace), ...allowed].map(({ key, value }) => ({ key, value }));
     return { settings, globalAttributes, localAttributes, keys, readable, hasLfs, withheld, isComplete: folder !== null };
+  }
+
+  async #findLfs(): Promise<string | null> {
+    this.#lfs = (this.#lfs && (await findProgram(this.#lfs, ""))) ?? (await findProgram("git-lfs", process.env["PATH"] ?? ""));
+    return this.#lfs;
   }
 
   async #folderOf(tenantId: string, session: GitSession): Promise<Folder | null> {

@@ -39,9 +39,11 @@ const DATA_KEY = /^(?!alias\.)((http|url)\.|.*(url|token|password|secret|key)$)/
 
 /** Returns the settings of a folder, divided by whether git may use them. @throws GitError */
 export async function settingsOf(folder: Folder): Promise<FolderSettings> {
-  const [all, isAccepted] = await Promise.all([folderSettings(folder.location), hasConsent(folder)]);
-  const isUsable = (setting: Setting) => isAccepted || !setting.isLocal || isPassive(folder.location, setting);
-  return { usable: all.filter(isUsable), withheld: all.filter((setting) => !isUsable(setting)) };
+  const all = await folderSettings(folder.location);
+  const active = all.filter((setting) => setting.isLocal && !isPassive(folder.location, setting));
+  // Looking for consent reads the agents' files in the user's home, which can have megabytes.
+  const withheld = active.length === 0 || (await hasConsent(folder)) ? [] : active;
+  return { usable: all.filter((setting) => !withheld.includes(setting)), withheld };
 }
 
 /** Returns the hooks of a folder; null if there is consent for all. @throws GitError */

@@ -6,6 +6,7 @@ import { safeMessage } from "../../core/security/error-message.ts";
 import { eventEntry } from "../../core/storage/journal-entry.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
 import { expectCloned, reportingGitErrors } from "../../sessions/changes/diffs.ts";
+import type { Checkpoint } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointedSession } from "../../sessions/git/checkpoints.ts";
 import { expectSuccess } from "../../sessions/git/git.ts";
 import type { GitPlace } from "../../sessions/git/git-sandboxes.ts";
@@ -76,8 +77,9 @@ export class BranchNames implements rest.SessionBranchNamesOperations<SessionCal
     });
   }
 
-  /** Like `follow`, for callers that do not wait. */
-  followInBackground(tenantId: string, session: CheckpointedSession): void {
+  /** Calls `follow` in the background if a checkpoint has another branch than the session. */
+  followCheckpoint(tenantId: string, session: CheckpointedSession, { branch }: Pick<Checkpoint, "branch">): void {
+    if (branch === session.record.source?.branch) return;
     this.follow(tenantId, session).catch((error: unknown) =>
       this.#options.logger.warn({ tenantId, sessionId: session.record.id, error }, "following the name of a branch failed"),
     );

@@ -53,7 +53,7 @@ export function createRemoteParts(
   const queue = storage.files.onThisDisk(gateways).queue("mirrors");
   const mirrors = new Mirrors({ gitAccess, files, queue, logger });
   const names = new BranchNames({ storage, git, remotes, gitAccess, branches, logger });
-  git.checkpoints.onTaken((tenantId, session) => names.followInBackground(tenantId, session));
+  git.checkpoints.onTaken((tenantId, session, checkpoint) => names.followCheckpoint(tenantId, session, checkpoint));
   const removal = new MirrorRemoval({ storage, gateways, store, queue, logger });
   return { store, folders, remotes, branches, names, gitAccess, mirrors, removal };
 }
