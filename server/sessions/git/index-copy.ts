@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { lstatSync, type Stats } from "node:fs";
 import { link, lutimes } from "node:fs/promises";
 import { join } from "node:path";
@@ -24,6 +25,8 @@ export interface IndexCopy {
   readonly scratch: string;
   /** See `stampOf`; that of the original. */
   readonly stamp: string | null;
+  /** Hash of the original; null if there is none. */
+  readonly content: string | null;
   /** False if it was made within the second of the original, in which files can still change unnoticed. See `markDoubtfulFiles`. */
   readonly isLasting: boolean;
   readonly tree: string;
@@ -54,7 +57,9 @@ export async function currentCopy({ place, signal }: IndexRequest, git: Git, ear
     // The new copy shows every touched file too, and needs no further scan if there is none.
     await removeTreeInside(scratch, COMPARED);
   }
-  await copyIndex(place, stats?.mtimeMs);
+  const content = await copyIndex(place, stats?.mtimeMs);
+  const isKnown = content === earlier?.content && scratch === earlier.scratch && earlier.unmerged.length === 0;
+  if (isKnown) return { ...earlier, stamp, isLasting };
   const hidden = await hiddenFiles(git, signal);
   const staged = await git.run(["write-tree", "--missing-ok"], { signal });
   const entries = staged.exitCode === 0 ? [] : fields(await git.bytes(["ls-files", "-z", "--unmerged"], { signal }));
@@ -64,7 +69,7 @@ export async function currentCopy({ place, signal }: IndexRequest, git: Git, ear
   await updateIndex(git, ["--force-remove", "--stdin"], unmerged, signal);
   const tree = objectId(entries.length === 0 ? staged.output.toString() : await git.text(["write-tree", "--missing-ok"], { signal }));
   await writeObject(scratch, headOf(tree));
-  return { scratch, stamp, isLasting, tree, conflicts, unmerged, hidden };
+  return { scratch, stamp, content, isLasting, tree, conflicts, unmerged, hidden };
 }
 
 /**
@@ -136,11 +141,12 @@ function headOf(tree: string): GitObject {
   return encodeCommit(tree, [], "Index");
 }
 
-/** Copies the index of a workspace to a scratch folder. @param time of the original's last change, in ms */
-export async function copyIndex({ workspace, scratch }: GitPlace, time: number | undefined): Promise<void> {
+/** Copies the index of a workspace to a scratch folder, and returns its `content`. @param time of the original's last change, in ms */
+export async function copyIndex({ workspace, scratch }: GitPlace, time: number | undefined): Promise<string | null> {
   await removeTreeInside(scratch, INDEX);
   const index = await readInside(workspace, ".git/index", MAX_COPIED_BYTES);
-  if (time === undefined || index === null) return;
+  if (time === undefined || index === null) return null;
+  const content = hash("sha256", index);
   let isSplit = false;
   // The extension `link` names the file with the rest of a split index.
   for (let at = index.indexOf("link\0"); at >= 0; at = index.indexOf("link\0", at + 1)) {
@@ -152,6 +158,7 @@ export async function copyIndex({ workspace, scratch }: GitPlace, time: number |
   const isMarked = !isSplit && (await markDoubtfulFiles(workspace, index, time));
   await writeWorkspaceFile(scratch, INDEX, index);
   await setTime(scratch, INDEX, isMarked ? time + SECOND_MS : time);
+  return content;
 }
 
 /**
