@@ -146,3 +146,32 @@ test("a store takes commits with harmless flaws, but no incomplete pack, and los
   const tree = await store.git.text(["mktree", "--missing"], { input });
   expect(await store.changedPaths(EMPTY_TREE, tree, signal)).toEqual(names.slice(0, -1));
 });
+
+test.for(["", "git add -A", "git checkout -q --detach"])(
+  "an empty folder gets the whole state of a checkpoint after `%s`",
+  async (last) => {
+    const edits = "git checkout -qb work; echo staged > a; git add a; echo edited > a; rm d/b; echo new > run; chmod +x run; ln -s a link";
+    const { sh, take, restore } = await repository(`${FIRST}; ${edits}; ${last}${last && ";"} true`);
+    const state =
+      "git status --short --branch; git rev-parse HEAD; git diff; git diff --cached; cat run; readlink link; find . -name run -perm -100";
+    const [checkpoint, before] = [await take(), sh(state)];
+    sh("find . -mindepth 1 -delete");
+    await restore(checkpoint);
+    expect([sh(state), (await take()).id]).toEqual([before, checkpoint.id]);
+  },
+);
+
+test("an index that is written again is read again only if its content differs", async () => {
+  const { root, sh, read } = await repository(FIRST);
+  const place = { scratch: join(root, "scratch") };
+  sh("mkdir ../scratch");
+  const first = await read({}, place);
+  sh("cp .git/index ../index; mv ../index .git/index; echo x > a");
+  const run = vi.spyOn(Git.prototype, "bytes");
+  onTestFinished(() => run.mockRestore());
+  const second = await read({ earlier: first }, place);
+  expect(run.mock.calls.map(([args]) => args[0])).not.toContain("ls-files");
+  expect([second.checkpoint.index, second.checkpoint.tree === first.checkpoint.tree]).toEqual([first.checkpoint.index, false]);
+  sh("git add a");
+  expect((await read({ earlier: second }, place)).checkpoint.index).toBe(second.checkpoint.tree);
+});

@@ -1,6 +1,7 @@
 import { rename } from "node:fs/promises";
 import { join } from "node:path";
 import { pathText, toBytePath } from "../../core/util/byte-path.ts";
+import { namesIn } from "../../core/util/files.ts";
 import { Spellings } from "../../files/workspace/spellings.ts";
 import { withWritableFolders } from "../../files/workspace/versions/write-version.ts";
 import { listFolder, removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
@@ -12,6 +13,7 @@ import { configVariables, expectSuccess, Git, GitError, NO_HOOKS } from "./git.t
 import type { GitPlace } from "./git-sandboxes.ts";
 import { restoreLfsContent } from "./lfs-content.ts";
 import { restoreMerge } from "./merge-state.ts";
+import { readHead } from "./read-head.ts";
 import {
   classifyFiles,
   fields,
@@ -32,6 +34,7 @@ import {
 const KEPT_GIT_ENTRIES = /^(hooks|info|lfs|modules|damaged-\d+)$/;
 const MAX_GIT_ENTRIES = 100_000;
 const INDEX = ".git/index";
+const PARALLEL = ["-c", "checkout.workers=2"];
 
 export interface Restore {
   readonly place: GitPlace;
@@ -95,6 +98,8 @@ async function attempt(restore: Restore): Promise<void> {
   const { place, store, checkpoint, isInPlace, signal } = restore;
   const { workspace } = place;
   const isNew = (await statWorkspaceEntry(workspace, ".git/config")) === null;
+  // One command fills an empty folder, because no file has to be compared, kept or deleted.
+  const isPlain = (await namesIn(workspace)).length === 0 && checkpoint.skipped.length === 0 && !restore.kept?.length;
   const borrows = !isInPlace && (await repair(restore));
   const hasLfsContent = !isInPlace && (await restoreLfsContent(workspace, store, signal));
   if (hasLfsContent && isNew) await writeWorkspaceFile(workspace, LARGE_FILES_MARK, "");
@@ -112,12 +117,12 @@ async function attempt(restore: Restore): Promise<void> {
     signal,
   });
   const formerIndex = await readInside(workspace, INDEX, MAX_COPIED_BYTES).catch(() => null);
-  await stageFiles(git, restore);
+  await (isPlain ? git.bytes([...PARALLEL, "read-tree", "--reset", "-u", checkpoint.tree], { signal }) : stageFiles(git, restore));
   try {
-    await restoreFiles(git, restore);
-    await git.bytes(["read-tree", "--reset", checkpoint.index], { signal });
+    if (!isPlain) await restoreFiles(git, restore);
+    if (!isPlain || checkpoint.index !== checkpoint.tree) await git.bytes(["read-tree", "--reset", checkpoint.index], { signal });
     await restoreIntended(git, restore);
-    await restoreHead(workspaceGit(place), checkpoint, signal);
+    await restoreHead(restore);
   } catch (error) {
     // HEAD has not moved, so the next commit would contain all files of the checkpoint, also its untracked ones.
     if (formerIndex !== null) await writeWorkspaceFile(workspace, INDEX, formerIndex).catch(() => undefined);
@@ -156,7 +161,8 @@ async function repair({ place: { workspace, mirror }, checkpoint }: Restore): Pr
   // As `git init` does.
   const ofCase = (await statWorkspaceEntry(workspace, ".GIT")) === null ? "" : "\tignorecase = true\n";
   const config = CONFIG + ofCase + (process.platform === "darwin" ? "\tprecomposeunicode = true\n" : "");
-  for (const [path, content] of Object.entries({ ".git/HEAD": "ref: refs/heads/main\n", ".git/config": config })) {
+  const head = `ref: refs/heads/${checkpoint.branch ?? "main"}\n`;
+  for (const [path, content] of Object.entries({ ".git/HEAD": head, ".git/config": config })) {
     if ((await statWorkspaceEntry(workspace, path))?.isFile()) continue;
     await removeTreeInside(workspace, path);
     await writeWorkspaceFile(workspace, path, content);
@@ -193,7 +199,7 @@ async function restoreFiles(git: Git, restore: Restore): Promise<void> {
   // The checkpoint lacks the edits of `hiddenFiles`. These are written only if they are missing and marked `assume-unchanged`.
   const tagged = fields(await git.bytes(["ls-files", "-z", "-v", "--cached", "--deleted"], { signal }));
   const files = tagged.flatMap((entry) => (/^[Hr]/.test(entry) ? [entry.slice(2)] : []));
-  const checkout = ["-c", "checkout.workers=2", "checkout-index", "--force", "--index", "-z", "--stdin"];
+  const checkout = [...PARALLEL, "checkout-index", "--force", "--index", "-z", "--stdin"];
   await withWritableFolders(workspace, files.map(pathText), () => git.bytes(checkout, { input: joined(files), signal }));
   const removing = git.with({ GIT_INDEX_FILE: join(scratch, OWN_GIT, "removed") });
   for (let round = 1; ; round++) {
@@ -221,10 +227,11 @@ async function untrackedAfterRenames(git: Git, workspace: string, signal: AbortS
   return renamed.length === 0 ? untracked : untrackedFiles(git, signal);
 }
 
-async function restoreHead(git: Git, { head, branch }: Checkpoint, signal: AbortSignal): Promise<void> {
+async function restoreHead({ place, checkpoint: { head, branch }, signal }: Restore): Promise<void> {
+  const git = workspaceGit(place);
   const ref = branch === null ? "HEAD" : `refs/heads/${branch}`;
   await git.bytes(["update-ref", "--no-deref", "-m", "restore a checkpoint", ...(head === null ? ["-d", ref] : [ref, head])], { signal });
-  if (branch !== null) await git.bytes(["symbolic-ref", "HEAD", ref], { signal });
+  if (branch !== null && branch !== (await readHead(place.workspace))?.branch) await git.bytes(["symbolic-ref", "HEAD", ref], { signal });
 }
 
 /** Returns git with the workspace's own configuration, for commands that run no other program of it than hooks and the monitor. */
