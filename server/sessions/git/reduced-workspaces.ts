@@ -67,7 +67,7 @@ export class ReducedWorkspaces {
       await new SetupFiles(layout, id).reduce((folder) => tracked.has(folder), signal);
       await removeHomeCaches(layout.home(id), signal);
       await removeWorkspaceCache(layout.workspace(id));
-      const { removal, remove } = await planRemoval(layout.workspace(id), tree, signal);
+      const { removal, remove } = await planRemoval(layout.workspace(id), tree, signal, layout.hasLocalFiles);
       await replaceFile(layout.reduction(id), JSON.stringify({ checkpoint, ...removal } satisfies Reduction));
       await syncPath(layout.session(id));
       await remove();

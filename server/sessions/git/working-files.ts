@@ -1,13 +1,17 @@
 import { createHash } from "node:crypto";
+import { closeSync, fstatSync, lstatSync, openSync, readSync, unlinkSync } from "node:fs";
 import { chmod, lstat, open, rename, rm, statfs, unlink, writeFile } from "node:fs/promises";
 import { posix } from "node:path";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
 import type { OpenFolder } from "../../core/util/open-folder.ts";
 import { finishAll } from "../../core/util/queues.ts";
+import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import { whenNotHeld } from "../../core/util/work-guard.ts";
+import { directOrPooled } from "../../files/workspace/direct-call.ts";
 import { stampOf } from "../../files/workspace/open-file.ts";
+import { unlessUnreadable } from "../../files/workspace/tree-entry.ts";
 import { PERMISSIONS, removeFromWorkspace, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
-import { foldersAbove, nullIfOutside, openInFolder, withEntry, withFolder } from "../../files/workspace/workspace-path.ts";
+import { foldersAbove, nullIfOutside, openInFolder, READ_ENTRY, withEntry, withFolder } from "../../files/workspace/workspace-path.ts";
 import { nullIfUnreadable } from "../reduction/rebuildable.ts";
 import { expectSuccess, type Git, GitError } from "./git.ts";
 import { streamObjects } from "./read-objects.ts";
@@ -36,6 +40,8 @@ const UNFINISHED = ".diminuendo-restoring-";
 const BATCH_SIZE = 32;
 /** Size up to which a file is held in memory, to be written in a batch. */
 const SMALL_BYTES = 256 * 1024;
+/** Size up to which a file is hashed in one step. */
+const DIRECT_BYTES = 64 * 1024;
 /** Space that restoring leaves free for the databases. */
 const SPARE_BYTES = 16 * 1024 * 1024;
 const OWNER_BITS = 0o700;
@@ -57,21 +63,26 @@ export function foldersOf(entries: readonly TreeEntry[]): Set<string> {
   return foldersAbove(entries.map(({ path }) => path));
 }
 
-/** Compares the files with a tree. Returns the description of a removal, and the function that carries it out. */
-export async function planRemoval(workspace: string, tree: readonly TreeEntry[], signal: AbortSignal) {
+/**
+ * Compares the files with a tree. Returns the description of a removal, and the function that carries it out.
+ *
+ * @param mayBlock see `directOrPooled`
+ */
+export async function planRemoval(workspace: string, tree: readonly TreeEntry[], signal: AbortSignal, mayBlock: boolean) {
   const same: (TreeEntry & { stamp: string; file: Removal["files"][number] })[] = [];
   const candidates = tree.filter(({ path, size }) => size !== null && !RULES.test(path));
   await forEachFile(workspace, candidates, signal, async (entry, folder, name) => {
-    const facts = await lstat(folder.entry(name));
+    const location = folder.entry(name);
+    const facts = await directOrPooled(
+      mayBlock,
+      () => lstatSync(location),
+      () => lstat(location),
+    );
     const isPlain = facts.isFile() && facts.nlink === 1 && (facts.mode & SPECIAL_BITS) === 0 && facts.uid === process.getuid?.();
-    const file = isPlain && facts.size === entry.size ? await openInFolder(folder, name) : null;
-    if (file === null) return;
-    const hash = createHash("sha1").update(`blob ${file.size}\0`);
-    for await (const piece of file.pieces()) {
-      signal.throwIfAborted();
-      hash.update(piece);
-    }
-    if (hash.digest("hex") !== entry.id) return;
+    if (!isPlain || facts.size !== entry.size) return;
+    const direct = () => unlessUnreadable(() => blobIdSync(folder, name, facts.size));
+    const id = await directOrPooled(mayBlock && facts.size <= DIRECT_BYTES, direct, () => blobId(folder, name, signal));
+    if (id !== entry.id) return;
     same.push({ ...entry, stamp: stampOf(facts), file: [entry.index, facts.mode & PERMISSIONS, Math.floor(facts.mtimeMs)] });
   });
   const folders: [string, number][] = [];
@@ -80,13 +91,43 @@ export async function planRemoval(workspace: string, tree: readonly TreeEntry[],
     if ((mode & (SPECIAL_BITS | OWNER_BITS)) === OWNER_BITS) folders.push([path, mode & PERMISSIONS]);
   }
   const remove = async () => {
-    await forEachFile(workspace, same, signal, async ({ stamp }, folder, name) => {
+    await forEachFile(workspace, same, signal, async ({ stamp, size }, folder, name) => {
       await whenNotHeld();
-      if (stampOf(await lstat(folder.entry(name))) === stamp) await unlink(folder.entry(name));
+      const location = folder.entry(name);
+      await directOrPooled(
+        mayBlock && (size ?? 0) <= DIRECT_BYTES,
+        () => stampOf(lstatSync(location)) === stamp && unlinkSync(location),
+        async () => stampOf(await lstat(location)) === stamp && unlink(location),
+      );
     });
     for (const [path] of folders.toReversed()) await removeFromWorkspace(workspace, path, "folder", "none").catch(nullIfUnreadable);
   };
   return { removal: { files: same.map(({ file }) => file), folders } satisfies Removal, remove };
+}
+
+/** Returns the ID that git gives to the bytes of a file; null unless it is a regular one. */
+async function blobId(folder: OpenFolder, name: string, signal: AbortSignal): Promise<string | null> {
+  const file = await openInFolder(folder, name);
+  if (file === null) return null;
+  const hash = createHash("sha1").update(`blob ${file.size}\0`);
+  for await (const piece of file.pieces()) {
+    signal.throwIfAborted();
+    hash.update(piece);
+  }
+  return hash.digest("hex");
+}
+
+/** Like `blobId`. Returns null unless the file has this size. */
+function blobIdSync(folder: OpenFolder, name: string, size: number): string | null {
+  const descriptor = openSync(folder.entry(name), READ_ENTRY);
+  try {
+    const [opened, content] = [fstatSync(descriptor), Buffer.allocUnsafe(size)];
+    folder.assertOpened(folder.entry(name), opened);
+    if (!opened.isFile() || opened.size !== size || readSync(descriptor, content) !== size) return null;
+    return createHash("sha1").update(`blob ${size}\0`).update(content).digest("hex");
+  } finally {
+    closeSync(descriptor);
+  }
 }
 
 /** Writes the removed files that are missing. Can be repeated. @throws GitError; StorageError if they would fill the disk */
@@ -140,6 +181,7 @@ async function forEachFile<Entry extends TreeEntry>(
     const visiting = withEntry(workspace, group[0]?.path ?? "", { follows: "none" }, async ({ folder }) => {
       const visit = (entry: Entry) => use(entry, folder, posix.basename(entry.path)).catch(nullIfUnreadable);
       for (let at = 0; at < group.length; at += BATCH_SIZE) {
+        await yieldIfBusy();
         signal.throwIfAborted();
         await finishAll(group.slice(at, at + BATCH_SIZE).map(visit));
       }

@@ -37,13 +37,13 @@ test("a reduction removes only files that the checkpoint has with the same bytes
   expect(sh(FILES)).toBe(before);
 });
 
-test("a file that is edited between its comparison and its removal stays", async () => {
-  const { layout, sh } = await checkpointed("");
+test.for([true, false])("a file that is edited before or after its comparison stays, with direct calls: %s", async (mayBlock) => {
+  const { layout, sh } = await checkpointed("echo other > plain");
   const tree = await listTree(Git.outside(layout.workspace("a")), "HEAD");
-  const { remove } = await planRemoval(layout.workspace("a"), tree, new AbortController().signal);
+  const { remove } = await planRemoval(layout.workspace("a"), tree, new AbortController().signal, mayBlock);
   sh("echo edited > a");
   await remove();
-  expect(sh("ls; cat a")).toBe("a\nedited\n");
+  expect(sh("ls; cat a")).toBe("a\nplain\nedited\n");
 });
 
 test("files that would fill the disk are not restored", async () => {
