@@ -5,8 +5,7 @@ import { statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/wo
 import { readInside } from "../../files/workspace/workspace-path.ts";
 import { ALTERNATES, alternatesLine } from "../../sessions/git/checkpoint-store.ts";
 import { configText, quoted } from "../../sessions/git/drivers.ts";
-import { Git } from "../../sessions/git/git.ts";
-import { mirroredRef, NAMESPACES } from "../../sessions/git/session-base.ts";
+import { mirroredRef } from "../../sessions/git/session-base.ts";
 import type { Author, Setting } from "../folders/user-git.ts";
 import { readConfig } from "../git-commands.ts";
 import { headOf } from "../remotes/mirror-git.ts";
@@ -41,13 +40,6 @@ export type Refs = ReadonlyMap<string, string>;
 export const CONVENTIONS = ".git/conventions";
 const HEADS = "refs/heads/";
 const REMOTE_HEADER = /^\[remote "(.+)"\]\n/;
-
-/** Returns the branches and tags of a mirror, with those of its folder's remotes. @throws GitError */
-export async function refsOf(mirror: string, signal?: AbortSignal): Promise<Refs> {
-  const args = ["--git-dir=.", "for-each-ref", "--format=%(objectname) %(refname)", "refs/heads", "refs/tags", NAMESPACES];
-  const lines = (await Git.outside(mirror).text(args, { signal })).split("\n").filter((line) => line !== "");
-  return new Map(lines.map((line) => [line.slice(line.indexOf(" ") + 1), line.slice(0, line.indexOf(" "))]));
-}
 
 /** Lets a repository borrow the objects of a mirror. @param finalRoot its folder when git reads it */
 export function borrowObjects(root: string, mirror: string, finalRoot = root): Promise<void> {

@@ -10,7 +10,8 @@ import { joined } from "../../sessions/git/work-tree.ts";
 import type { Folder } from "../folders/consent.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import { copyAs, textOrNull } from "../git-commands.ts";
-import { addSections, borrowObjects, borrows, type CloneRemotes, CONVENTIONS, refsOf, writeRefs } from "./clone-config.ts";
+import { refsOf } from "../remotes/mirror-git.ts";
+import { addSections, borrowObjects, borrows, type CloneRemotes, CONVENTIONS, writeRefs } from "./clone-config.ts";
 import type { readUncommitted } from "./uncommitted.ts";
 
 /** In the form of `GIT_CONFIG_PARAMETERS`, because the variables of the proxy use `GIT_CONFIG_COUNT`. */
@@ -43,7 +44,7 @@ export async function cloneMirror(given: CloneTarget, from: CloneStart, isMounte
   const { mirror, ref, commit, branch, uncommitted } = from;
   const place = isMounted ? given : { ...given, sandbox: OUTSIDE };
   const [git, { root, folder, signal }] = [gitIn(place), place];
-  const refs = await refsOf(mirror, signal);
+  const refs = await refsOf(mirror);
   const [ofBranch, ofTag] = [refs.get(`refs/heads/${ref}`), refs.get(`refs/tags/${ref}`)];
   const start = uncommitted === null ? (commit ?? ofBranch ?? ofTag ?? null) : uncommitted.head;
   // A repository without commits has no branch yet.

@@ -20,14 +20,14 @@ import type { SessionRepositories } from "../../sessions/session-repositories.ts
 import { sessionsUsingRepository } from "../../sessions/session-store.ts";
 import { orElse } from "../failures.ts";
 import type { GitAccess } from "../remotes/git-access.ts";
-import { headOf } from "../remotes/mirror-git.ts";
+import { headOf, refsOf } from "../remotes/mirror-git.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
 import type { RemoteAccess } from "../remotes/remote.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import type { RepositoryStore } from "../remotes/repository-store.ts";
 import { hasToolScripts, ScriptPorts, scriptVariables } from "../setup/clone-setup.ts";
 import type { SetupCommands } from "../setup/setup-commands.ts";
-import { clonedServers, followServers, refsOf } from "./clone-config.ts";
+import { clonedServers, followServers } from "./clone-config.ts";
 import { type CloneQueue, needsClone } from "./clone-queue.ts";
 import { findSource } from "./source-finder.ts";
 import { storeUncommitted } from "./uncommitted.ts";

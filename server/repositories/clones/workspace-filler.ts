@@ -23,6 +23,7 @@ import { type Author, folderAuthor } from "../folders/user-git.ts";
 import { passiveGit } from "../git-commands.ts";
 import { limitedDownload } from "../remotes/download.ts";
 import type { GitAccess } from "../remotes/git-access.ts";
+import { refsOf } from "../remotes/mirror-git.ts";
 import type { Mirrors } from "../remotes/mirrors.ts";
 import { searchPullRequest } from "../remotes/pull-request-search.ts";
 import type { Remote, RemoteAccess } from "../remotes/remote.ts";
@@ -31,7 +32,7 @@ import type { RepositoryStore } from "../remotes/repository-store.ts";
 import { prepareSetup } from "../setup/clone-setup.ts";
 import type { CloneTarget } from "./clone.ts";
 import { cloneMirror, gitIn, moveClone } from "./clone.ts";
-import { borrowObjects, borrows, isUnconfigured, refsOf, writeConfig, writeRefs } from "./clone-config.ts";
+import { borrowObjects, borrows, isUnconfigured, writeConfig, writeRefs } from "./clone-config.ts";
 import { addDrivers, namedFilters } from "./clone-drivers.ts";
 import { copyFiles } from "./copy-files.ts";
 import { copyConventions, copyHooksPath, copyIgnoreRules, missingHooks } from "./folder-rules.ts";
@@ -149,7 +150,7 @@ export class WorkspaceFiller {
               { ...settings, mirror: base.mirror, commit, branch: session.source?.branch ?? null, uncommitted, attributes: drivers },
               mirror !== null,
             );
-          else if (mirror !== null && (await borrows(root))) await writeRefs(root, mirror, await refsOf(mirror, limited), ref, settings);
+          else if (mirror !== null && (await borrows(root))) await writeRefs(root, mirror, await refsOf(mirror), ref, settings);
           await writeConfig(root, settings);
           if (remote?.kind === "folder" && !isRestored && this.#options.devMode) await copyIgnoreRules(remote, root);
           if (!isRestored) await prependExclusions(root, [Buffer.from(LOCAL_SETTINGS.map((path) => `**/${path}\n`).join(""))]);

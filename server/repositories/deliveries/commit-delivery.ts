@@ -5,13 +5,15 @@ import { safeMessage } from "../../core/security/error-message.ts";
 import type { Storage } from "../../core/storage/storage.ts";
 import type { Queue } from "../../core/util/queues.ts";
 import { CheckpointHistory } from "../../sessions/changes/checkpoint-history.ts";
+import { changedPaths, type TreeChange } from "../../sessions/changes/tree-diff.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import type { Checkpoints } from "../../sessions/git/checkpoints.ts";
-import { isSessionCommit, resolveRevisions } from "../../sessions/git/store-queries.ts";
+import { isSessionCommit, resolveRevisions, treeOf } from "../../sessions/git/store-queries.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
 import type { Author } from "../folders/user-git.ts";
+import { readCommit } from "../git-commands.ts";
 import type { OutgoingCheck } from "../outgoing/outgoing-check.ts";
 import type { BranchNames } from "../remotes/branch-names.ts";
 import { deliverApply } from "./deliver-apply.ts";
@@ -39,6 +41,12 @@ export function openPullRequestWarning({ pullRequest }: SessionRecord): string |
   if (pullRequest?.state !== "open") return undefined;
   const outlook = "Its server may mark it as merged once the base there has its commits. Otherwise, close it yourself.";
   return `The gateway has left pull request #${pullRequest.number} open. ${outlook}`;
+}
+
+/** Returns the changes of a commit whose first parent is `base`; undefined for any other. A landing has read them before. */
+async function changesOnTop({ git }: CheckpointStore, commit: string, base: string | undefined): Promise<TreeChange[] | undefined> {
+  const { tree, parents } = await readCommit(git, commit);
+  return base !== undefined && parents[0] === base ? changedPaths(git, await treeOf(git, base), tree) : undefined;
 }
 
 /** Brings the work of sessions into folders, one delivery to a folder at a time. Reads commits only from the session's store. */
@@ -81,6 +89,7 @@ export class CommitDelivery {
         return deliverMerge(staging, await this.#names.follow(tenantId, session), commit, conventions, {
           branch: base,
           expectedBase,
+          forward: base === undefined ? undefined : await changesOnTop(store, commit, expectedBase),
         });
       if (how === "apply")
         return { isChanged: await deliverApply(staging, { bases: await this.#basesOf(session, store), target: commit }) };

@@ -4,6 +4,7 @@ import { gitTooOld, mergeTree, overlayTree, setIndexEntries, withChanges } from 
 import { EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
 import { type Git, joinRecords } from "../../sessions/git/git.ts";
 import { isAncestor, mergeBase, resolveRevisions } from "../../sessions/git/store-queries.ts";
+import { folderSettings } from "../folders/user-git.ts";
 import { ALL_ENTRIES, isAmong } from "../trust/program-files.ts";
 import { FolderFiles, isRegular } from "./folder-files.ts";
 import { copyLfsContent } from "./lfs-objects.ts";
@@ -57,7 +58,7 @@ export async function deliverApply(staging: Staging, states: SessionStates): Pro
     throw filesConflict("/how", lost, cause, "Move them, or deliver the work as a branch.");
   }
   if (changes.length === 0) return false;
-  await expectNoNewFilters(staging, changes);
+  await expectNoNewFilters(staging.bare, await folderSettings(staging.folder), changes);
   const blobs = objectsAfter(changes);
   await copyLfsContent(staging, blobs, true);
   const result = await overlayTree(bare, join(scratch, "result"), current, changes);

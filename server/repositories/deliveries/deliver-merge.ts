@@ -7,7 +7,9 @@ import { mergeTree } from "../../sessions/changes/trees.ts";
 import { EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
 import { configVariables, decodePath, type Git, splitBytes } from "../../sessions/git/git.ts";
 import { mergeBase, resolveRevisions } from "../../sessions/git/store-queries.ts";
-import { NO_PROGRAMS, OPERATIONS, textOrNull } from "../git-commands.ts";
+import { readCheckedOut } from "../folders/folder-git.ts";
+import { folderSettings } from "../folders/user-git.ts";
+import { NO_PROGRAMS, OPERATIONS } from "../git-commands.ts";
 import { deliverBranch, isCheckedOut } from "./deliver-branch.ts";
 import { FolderFiles } from "./folder-files.ts";
 import type { SessionConventions } from "./git-conventions.ts";
@@ -29,6 +31,8 @@ export interface MergeTarget {
   /** By default the branch that is checked out. Another one can only be fast-forwarded. */
   readonly branch?: string | undefined;
   readonly expectedBase?: string | undefined;
+  /** The changes from `expectedBase` to the commit, if the commit is known to contain that one. */
+  readonly forward?: readonly TreeChange[] | undefined;
 }
 
 /**
@@ -42,10 +46,10 @@ export async function deliverMerge(
   source: string,
   commit: string,
   conventions: SessionConventions | null,
-  { branch: wanted, expectedBase }: MergeTarget = {},
+  { branch: wanted, expectedBase, forward }: MergeTarget = {},
 ): Promise<Merged> {
   const { git, bare } = staging;
-  const current = await checkedOut(git);
+  const current = await checkedOut(staging);
   const isElsewhere = wanted !== undefined && wanted !== current.branch;
   if (!isElsewhere) expectMergeable(staging, current.branch);
   const branch = wanted ?? current.branch;
@@ -60,17 +64,17 @@ export async function deliverMerge(
   if (isElsewhere && (await isCheckedOut(staging, `refs/heads/${branch}`)))
     throw new GatewayError("INVALID_STATE", `The branch ${branch} is being rebased, or is checked out in another worktree. Free it first.`);
   if (isElsewhere) return { branch, commit, isChanged: await deliverBranch(staging, branch, commit, undefined) };
-  const merged = head === null ? commit : await merge(staging, { branch, head, source, commit }, conventions);
+  const merged = head === null || forward !== undefined ? commit : await merge(staging, { branch, head, source, commit }, conventions);
   if (merged === head) return { branch, commit: merged, isChanged: false };
   const before = head ?? EMPTY_TREE;
-  const changes = await changedPaths(bare, before, merged);
-  await expectNoNewFilters(staging, changes);
+  const changes = forward ?? (await changedPaths(bare, before, merged));
+  await expectNoNewFilters(staging.bare, await folderSettings(staging.folder), changes);
   await expectUntouched(staging, changes);
   const objects = await newObjects(staging, merged);
   await copyLfsContent(staging, objects, true);
   await addObjects(staging, objects);
   // Hooks and signing can take minutes, and git merges into whatever is checked out then.
-  const latest = await checkedOut(git);
+  const latest = await checkedOut(staging);
   expectMergeable(staging, latest.branch);
   if (latest.branch !== branch || latest.head !== head) {
     throw new GatewayError("CONFLICT", `The folder has left this commit of ${branch} during the merge. Nothing was changed. Try again.`);
@@ -89,11 +93,9 @@ export async function deliverMerge(
 }
 
 /** Returns the branch that is checked out, and its commit. The name is empty if HEAD is detached. */
-async function checkedOut(git: Git): Promise<{ branch: string; head: string | null }> {
-  const both = await textOrNull(git, ["rev-parse", "HEAD", "--symbolic-full-name", "HEAD"]);
-  const [, head, name] = /^(\w+)\nrefs\/heads\/(.+)$/.exec(both ?? "") ?? [];
-  if (head !== undefined && name !== undefined) return { branch: name, head };
-  // The branch may have no commit yet.
+async function checkedOut({ folder, git }: Staging): Promise<{ branch: string; head: string | null }> {
+  const usual = await readCheckedOut(folder);
+  if (usual !== null) return usual;
   const branch = await git.text(["branch", "--show-current"]);
   return { branch, head: await tipOf(git, branch) };
 }

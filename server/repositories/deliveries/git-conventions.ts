@@ -26,8 +26,17 @@ import { copyConventions, copyHooksPath } from "../clones/folder-rules.ts";
 import type { Folder } from "../folders/consent.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import { HOW_TO_ACCEPT, settingsOf, unacceptedHooks, unacceptedMessage } from "../folders/folder-programs.ts";
-import { asUser, folderAuthor, folderSettings, isEnabled, runScript, userGit } from "../folders/user-git.ts";
-import { abbreviatedPaths, copyAs, passiveGit, textOrNull } from "../git-commands.ts";
+import {
+  asUser,
+  commonGitFolder,
+  folderAuthor,
+  folderSettings,
+  isEnabled,
+  runScript,
+  type Setting,
+  settingPath,
+} from "../folders/user-git.ts";
+import { abbreviatedPaths, copyAs, passiveGit } from "../git-commands.ts";
 import { NO_COMMIT } from "../remotes/proxy/ref-updates.ts";
 import type { Remotes } from "../remotes/remotes.ts";
 import { HookOutput, lacksHooks, runHook } from "./hook-output.ts";
@@ -48,6 +57,8 @@ interface Situation {
   readonly tenantId: string;
   readonly session: SessionRuntime;
   readonly folder: string;
+  /** Settings of the user's git in the folder, with or without consent. */
+  readonly settings: readonly Setting[];
   readonly store: CheckpointStore;
   /** Null unless the user signs commits, and the request does not skip that. */
   readonly signer: Signer | null;
@@ -119,6 +130,7 @@ export class GitConventions {
       tenantId,
       session,
       folder,
+      settings: [...settings.usable, ...settings.withheld],
       store,
       signer,
       runsHooks,
@@ -286,9 +298,9 @@ export class SessionConventions {
 
   /** Runs `post-merge` in the folder, unless consent is missing or the work comes from a sandbox. Returns a warning if it has failed or was left out. */
   async finishMerge(): Promise<string | undefined> {
-    const { folder, runsHooks, isIsolated, hasLostSandbox, withheld, configured } = this.#situation;
-    const path = await textOrNull(userGit(folder, []), ["rev-parse", "--git-path", "hooks/post-merge"]);
-    const exists = path !== null && (await access(resolve(folder, path), constants.X_OK).catch(() => false)) !== false;
+    const { folder, settings, runsHooks, isIsolated, hasLostSandbox, withheld, configured } = this.#situation;
+    const hooks = (await settingPath(folder, settings, "core.hooksPath")) ?? join(await commonGitFolder(folder), "hooks");
+    const exists = (await access(resolve(folder, `${hooks}/post-merge`), constants.X_OK).catch(() => false)) !== false;
     const isConfigured = [...configured.values()].flat().includes("post-merge");
     if (!(exists || isConfigured) || !runsHooks) return undefined;
     // In the folder itself, even a global hook could use any of them.

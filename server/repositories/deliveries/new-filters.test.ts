@@ -1,19 +1,25 @@
 import { expect, test } from "vitest";
 import type { GatewayError } from "../../core/request/gateway-error.ts";
 import { mergedTreeOf } from "../../sessions/changes/trees.ts";
-import { Git } from "../../sessions/git/git.ts";
-import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
+import type { Setting } from "../folders/user-git.ts";
 import { expectNoNewFilters, filtersOf } from "./new-filters.ts";
 
 const OWN = "filter.own.clean\nsh './tools/clean.sh'|tidy\0filter.own.smudge\nnode --require=hook.js /home/ada/site/smudge.js\0";
 const LFS = "filter.lfs.process\ngit-lfs filter-process\0";
 
-/** Whether the change of a file is rejected. @param config the filters, as `git config -z` lists them */
+/** @param config as `git config -z` lists it */
+function settingsIn(config: string): Setting[] {
+  return [...config.matchAll(/([^\n]+)\n([^\0]*)\0/g)].map(([, key = "", value = ""]) => ({ key, value, file: "" }));
+}
+
+/** Whether the change of a file is rejected. */
 async function isRejected(config: string, path: string, after: string | null, before: string | null = null, mode = "100644") {
   // The ID of a blob stands for its content.
-  const staging = { git: { run: async () => ({ output: Buffer.from(config) }) }, bare: { text: async (args: string[]) => args.at(-1) } };
+  const bare = { text: async (args: string[]) => args.at(-1) };
   const fileOf = (id: string | null) => (id === null ? null : { mode, id });
-  return expectNoNewFilters(staging as never, [{ path, bytes: Buffer.from(path), before: fileOf(before), after: fileOf(after) }]).then(
+  return expectNoNewFilters(bare as never, settingsIn(config), [
+    { path, bytes: Buffer.from(path), before: fileOf(before), after: fileOf(after) },
+  ]).then(
     () => false,
     ({ code, data }: GatewayError) => {
       expect([code, data.details]).toEqual(["CONFLICT", [{ path: "/commit", message: path }]]);
@@ -55,9 +61,9 @@ test("only attributes, the scripts of filters and the settings of LFS are protec
   expect([await isRejected(LFS, ".lfsconfig", "new"), await isRejected(OWN, "tidy", null, "old")]).toEqual([true, true]);
 });
 
-test("a filter is known by any of its three commands", async () => {
-  const settings = "'filter.a.b.clean=one' 'filter.c.smudge=two' 'filter.d.process=three' 'filter.e.required=true'";
-  const filters = await filtersOf(Git.outside(await temporaryFolder(), { GIT_CONFIG_PARAMETERS: settings }));
+test("a filter is known by any of its three commands", () => {
+  const settings = "filter.a.b.clean\none\0filter.c.smudge\ntwo\0filter.d.process\nthree\0filter.e.required\ntrue\0";
+  const filters = filtersOf(settingsIn(settings));
   expect([...filters].map(([name, commands]) => `${name} ${commands.trim()}`)).toEqual(["a.b one", "c two", "d three"]);
 });
 

@@ -1,17 +1,17 @@
 import type { TreeChange, TreeFile } from "../../sessions/changes/tree-diff.ts";
 import type { Git } from "../../sessions/git/git.ts";
-import { configEntries } from "../git-commands.ts";
+import type { Setting } from "../folders/user-git.ts";
 import { isRegular } from "./folder-files.ts";
-import { filesConflict, type Staging } from "./staging.ts";
+import { filesConflict } from "./staging.ts";
 
 /** Attributes that are commonly set without a value. Any other may be a macro of the user that sets `filter`. */
 const FLAG = /^(text|binary|diff|merge|delta|crlf|ident|whitespace|lockable|export-(ignore|subst)|(linguist|gitlab)-[\w-]+)$/;
 const PATTERN = /^\s*("(\\.|[^"\\])*"|\S+)/;
 
-/** Returns the commands of the filters that the user's git has, by the filter's name. */
-export async function filtersOf(git: Git): Promise<Map<string, string>> {
+/** Returns the commands of the filters among some settings, by the filter's name. Pure. */
+export function filtersOf(settings: readonly Setting[]): Map<string, string> {
   const filters = new Map<string, string>();
-  for (const [key, command] of await configEntries(git, ["--get-regexp", "^filter\\..*\\.(clean|smudge|process)$"])) {
+  for (const { key, value: command } of settings.filter(({ key }) => /^filter\..*\.(clean|smudge|process)$/s.test(key))) {
     const name = key.slice("filter.".length, key.lastIndexOf("."));
     filters.set(name, [filters.get(name), command].join(" "));
   }
@@ -23,11 +23,12 @@ export async function filtersOf(git: Git): Promise<Map<string, string>> {
  * which a filter names. Turning the filter off for the delivery would not do, because the next `git status` in the folder runs it. LFS
  * only moves content, so the session may select it, but not its server.
  *
+ * @param ofFolder see `folderSettings`
  * @throws GatewayError CONFLICT
  */
-export async function expectNoNewFilters({ git, bare }: Staging, changes: readonly TreeChange[]): Promise<void> {
+export async function expectNoNewFilters(bare: Git, ofFolder: readonly Setting[], changes: readonly TreeChange[]): Promise<void> {
   const settings = changes.filter(({ path, after }) => after !== null && /(^|\/)\.gitattributes$|^\.lfsconfig$/i.test(path));
-  const filters = await filtersOf(git);
+  const filters = filtersOf(ofFolder);
   const hasLfs = filters.delete("lfs");
   const read = async (file: TreeFile | null) => (isRegular(file) ? bare.text(["cat-file", "blob", file.id]) : "");
   const words = [...filters.values()].flatMap((commands) => commands.split(/[\s"'=;|&()<>]+/));

@@ -6,7 +6,7 @@ import { writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { foldersAbove } from "../../files/workspace/workspace-path.ts";
 import type { Drivers } from "../../sessions/git/drivers.ts";
 import { configVariables, type Git, joinRecords } from "../../sessions/git/git.ts";
-import { readObjects } from "../../sessions/git/read-objects.ts";
+import { objectOutput } from "../../sessions/git/git-cache.ts";
 import { withEmptyRepository } from "../git-commands.ts";
 
 /** A path in a commit or a tree. */
@@ -54,6 +54,7 @@ async function mayHaveFilters(git: Git, drivers: Drivers, paths: readonly Stored
   const names = paths.flatMap(({ revision, path }) =>
     ["", ...[...foldersAbove([path])].map((folder) => `${folder}/`)].map((folder) => `${revision}:${folder}.gitattributes`),
   );
-  const texts = [drivers.globalAttributes, drivers.localAttributes, ...(await readObjects(git, [...new Set(names)])).values()];
-  return texts.some((text) => text.includes("filter="));
+  const revisions = paths.map(({ revision }) => revision);
+  const stored = await objectOutput(git, ["cat-file", "--batch", "--buffer"], revisions, `${[...new Set(names)].join("\n")}\n`);
+  return [drivers.globalAttributes, drivers.localAttributes, stored].some((text) => text.includes("filter="));
 }

@@ -1,7 +1,9 @@
 import { homedir } from "node:os";
 import { join } from "node:path";
 import type { Command } from "../../agents/process/process-group.ts";
+import { nullIfOutside } from "../../files/workspace/workspace-path.ts";
 import { decodePath, Git, GitError, NO_HOOKS, OUTSIDE, splitBytes } from "../../sessions/git/git.ts";
+import { readHead } from "../../sessions/git/read-head.ts";
 import { listSettings } from "./user-git.ts";
 
 type Setting = readonly [key: string, value: string];
@@ -49,6 +51,12 @@ export async function listUncommitted(folder: string, signal: AbortSignal): Prom
   // A file that was removed only from the index is listed twice.
   const paths = splitBytes(output, "\0").map(decodePath);
   return exitCode === 0 ? [...new Set(paths.map((entry) => entry.slice(3)))] : null;
+}
+
+/** Reads the branch that is checked out in a folder, and its commit, without git. Returns null if that needs git, as in a worktree. */
+export async function readCheckedOut(folder: string): Promise<{ branch: string; head: string } | null> {
+  const { branch, commit } = (await readHead(folder).catch(nullIfOutside)) ?? {};
+  return branch && commit ? { branch, head: commit } : null;
 }
 
 async function settingsOf(folder: string): Promise<Setting[]> {

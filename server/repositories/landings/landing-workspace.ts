@@ -18,6 +18,7 @@ import { findUnfinished, type Unfinished } from "../branch/unfinished.ts";
 import { commitWork, expectNoneAbsent, type SkippedSteps, type WorkCommit } from "../deliveries/commit-work.ts";
 import { expectReviewed } from "../deliveries/committer.ts";
 import { nullIfGitFails } from "../failures.ts";
+import { readCheckedOut } from "../folders/folder-git.ts";
 import { type FolderServer, folderServers, pushServer } from "../folders/folder-servers.ts";
 import { abbreviatedPaths, mirroredBase } from "../git-commands.ts";
 import { upstreamOf } from "../pull-requests/host-access/upstream.ts";
@@ -173,7 +174,9 @@ export class LandingWorkspace {
     const { base: name, way } = this.#target;
     const { remote, server } = await this.place();
     try {
-      const commit = (await gitAccess.refsAt({ remote, url: server?.fetchUrl })).branches.get(name);
+      const checkedOut = way === "folder" ? await readCheckedOut(remote.location) : null;
+      const commit =
+        checkedOut?.branch === name ? checkedOut.head : (await gitAccess.refsAt({ remote, url: server?.fetchUrl })).branches.get(name);
       if (commit === undefined)
         throw new GatewayError("INVALID_STATE", safeMessage(`The ${way === "folder" ? way : "server"} has no branch ${name}.`));
       const { git } = await this.store();

@@ -14,7 +14,7 @@ import type { Mirrors } from "../remotes/mirrors.ts";
 import type { PushBody } from "../remotes/proxy/push-body.ts";
 import type { RefUpdate } from "../remotes/proxy/ref-updates.ts";
 import { expectFiltered, type FilterServices } from "./filters.ts";
-import { filesOfCommits, filesOfTree, type OutgoingWork } from "./outgoing-work.ts";
+import { filesBeyondBase, filesOfCommits, filesOfTree, type OutgoingWork } from "./outgoing-work.ts";
 import { expectNoSubmoduleEdits, expectPublishedSubmodules, type SubmoduleOptions } from "./submodules.ts";
 
 export interface OutgoingCheckOptions extends SubmoduleOptions, FilterServices {
@@ -69,8 +69,9 @@ export class OutgoingCheck {
     const work = { tenantId, session, git, signal };
     if ("tree" in request)
       return this.#applyRules({ ...work, tip: request.tree, ...(await filesOfTree(git, request.tree, request.parents)) });
+    const filesOf = request.isForBase ? filesBeyondBase : filesOfCommits;
     const checkBeyond = async (known: readonly string[]) =>
-      this.#applyRules({ ...work, tip: request.commit, ...(await filesOfCommits(git, request.commit, known, signal)) });
+      this.#applyRules({ ...work, tip: request.commit, ...(await filesOf(git, request.commit, known, signal)) });
     const known = await this.#knownCommits(tenantId, session, request);
     await checkBeyond(known).catch(async (error: unknown) => {
       // The agent may have merged commits of others that are newer than the mirror.

@@ -1,6 +1,8 @@
 import { changedPaths, type TreeFile } from "../../sessions/changes/tree-diff.ts";
 import { decodePath, type Git, splitBytes } from "../../sessions/git/git.ts";
+import { treeOf } from "../../sessions/git/store-queries.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
+import { readCommit } from "../git-commands.ts";
 
 /** A version of a path that the work adds. A merge adds only the versions that none of its parents has. */
 export interface OutgoingFile extends TreeFile {
@@ -8,7 +10,7 @@ export interface OutgoingFile extends TreeFile {
   readonly path: string;
   /** The path as git stores it. */
   readonly bytes: Buffer;
-  /** The commit that adds the version, or the tree if the work has no commit yet. */
+  /** The commit that adds the version, or its tree. */
   readonly revision: string;
 }
 
@@ -51,6 +53,13 @@ export async function filesOfCommits(git: Git, commit: string, known: readonly s
     else files.push({ path: decodePath(bytes), bytes, mode, id, revision });
   }
   return { files, deleted };
+}
+
+/** Like `filesOfCommits`. A single commit on top of the base needs only the comparison that its review has made already. */
+export async function filesBeyondBase(git: Git, commit: string, known: readonly string[], signal: AbortSignal): Promise<Changes> {
+  const { tree, parents } = await readCommit(git, commit);
+  const isOnTop = known.length === 1 && parents.join() === known[0];
+  return isOnTop ? filesOfTree(git, tree, [await treeOf(git, known[0] ?? null)]) : filesOfCommits(git, commit, known, signal);
 }
 
 /** Returns the files of a tree that none of its parents has. */

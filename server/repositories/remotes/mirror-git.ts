@@ -6,7 +6,7 @@ import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { namesIn, readIfExists } from "../../core/util/files.ts";
 import { expectSuccess, Git, GitError } from "../../sessions/git/git.ts";
 import { cachedOutput } from "../../sessions/git/git-cache.ts";
-import { mirroredRef } from "../../sessions/git/session-base.ts";
+import { mirroredRef, NAMESPACES } from "../../sessions/git/session-base.ts";
 import { type DownloadLimits, limitedDownload, percentOf } from "./download.ts";
 import { BRANCHES } from "./proxy/ref-updates.ts";
 import type { Remote, RemoteAccess } from "./remote.ts";
@@ -70,6 +70,11 @@ export async function branchesOf(mirror: string, remote?: string): Promise<{ nam
   const prefix = mirroredRef(remote, BRANCHES);
   const refs = refsIn(await Git.outside(mirror).text([...LIST, prefix]), [prefix]);
   return [...refs].map(([ref, commit]) => ({ name: ref.slice(prefix.length), commit }));
+}
+
+/** Returns the branches and tags of a mirror, with those of its folder's remotes, by their full names. @throws GitError */
+export async function refsOf(mirror: string): Promise<Map<string, string>> {
+  return refsIn(await listRefs(mirror), [...CLONED_REFS, NAMESPACES]);
 }
 
 /** Creates a mirror beside its place, and moves it there once it is complete. */
@@ -173,7 +178,7 @@ async function followTracking(work: MirrorWork, listing: string, known: string):
 async function listRefs(mirror: string): Promise<string> {
   const loose = await readdir(join(mirror, "refs"), { recursive: true }).catch(() => null);
   const files = loose && loose.length <= MAX_CHECKED_REFS ? ["packed-refs", "refs", ...loose.map((name) => `refs/${name}`)] : null;
-  return String(await cachedOutput(Git.outside(mirror), LIST, files?.map((path) => join(mirror, path)) ?? null));
+  return String(await cachedOutput(Git.outside(mirror, { GIT_DIR: mirror }), LIST, files?.map((path) => join(mirror, path)) ?? null));
 }
 
 async function combinePacks({ remote: { mirror }, signal }: Download): Promise<void> {
