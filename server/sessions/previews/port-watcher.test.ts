@@ -70,7 +70,7 @@ test("each second the ports of watched sessions are read, also once more after t
 test("ports on the machine's network are read when its count of sockets changes or is unknown, on request, and every 15 s", async () => {
   vi.useFakeTimers();
   let counts = [1];
-  const { askedWithin, watcher } = watched({ machine: [1] }, () => (counts.length > 1 ? counts.shift() : counts[0]) ?? 0);
+  const { askedWithin, watcher } = watched({ machine: [] }, () => (counts.length > 1 ? counts.shift() : counts[0]) ?? 0);
   const readsWithin = async (ms: number) => (await askedWithin(ms)).length;
   watcher.start();
   expect([await readsWithin(1000), await readsWithin(14_000), await readsWithin(1000)]).toEqual([1, 0, 1]);
@@ -86,5 +86,16 @@ test("ports on the machine's network are read when its count of sockets changes 
     counts = [unknown];
     expect(await readsWithin(3000)).toBe(3);
   }
+  watcher.stop();
+});
+
+test("a server that exchanges its port for another is noticed within 2 s, although the count of sockets stays the same", async () => {
+  vi.useFakeTimers();
+  const { ports, told, askedWithin, watcher } = watched({ machine: [5173] }, () => 1);
+  watcher.start();
+  await askedWithin(1000);
+  ports.set("machine", [5174]);
+  await askedWithin(2000);
+  expect(told).toEqual(["writer machine [5173]", "writer machine [5174]"]);
   watcher.stop();
 });

@@ -11,6 +11,8 @@ const MAX_PAUSE_MS = 3_000;
 const PAUSE_FACTOR = 5;
 /** Time in ms after which ports are read although the count of sockets is the same, because one can close as another opens. */
 const MAX_AGE_MS = 15_000;
+/** The same while a session has a port, which its server can exchange for another. */
+const MAX_AGE_WITH_PORTS_MS = 2_000;
 
 /** Reports the listening ports of the sessions that somebody has joined. */
 export class PortWatcher {
@@ -74,7 +76,8 @@ export class PortWatcher {
   /** Skips the sessions whose ports were read at the present count of sockets. The kernel takes milliseconds to list them, however few. */
   async #refreshOnMachine(sessionIds: readonly string[]): Promise<void> {
     const [count, time] = [this.#countSockets(), performance.now()];
-    if (count !== this.#counted.count || time - this.#counted.time >= MAX_AGE_MS) this.#counted = { count, time, sessionIds: new Set() };
+    const maxAge = sessionIds.some((id) => this.#known.has(id)) ? MAX_AGE_WITH_PORTS_MS : MAX_AGE_MS;
+    if (count !== this.#counted.count || time - this.#counted.time >= maxAge) this.#counted = { count, time, sessionIds: new Set() };
     const due = sessionIds.filter((id) => !this.#counted.sessionIds.has(id));
     if (due.length === 0) return;
     await Promise.all(due.map((id) => this.refresh(id)));
