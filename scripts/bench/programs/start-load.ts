@@ -13,8 +13,8 @@ import { settle, usageOf } from "../whole/usage.ts";
  * Measures products from their command to a page on which a task can be typed, and while that page is idle. Prints the result of the row.
  */
 
-/** Time in ms after which a product is idle. V8 shrinks its heaps some seconds after a start. */
-const IDLE_MS = size(20_000, 0);
+/** Time in ms after which a product is idle. V8 shrinks its heaps half a minute after a start. */
+const IDLE_MS = size(45_000, 0);
 
 const figures = await withProducts(async (products) => {
   await using browser = await startBrowser();
