@@ -1,9 +1,11 @@
+import { readdir } from "node:fs/promises";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { createLogger } from "../../core/observability/logger.ts";
 import { until } from "../../test/fixtures/concordance-process.ts";
 import { temporaryFolder } from "../../test/fixtures/temporary-folder.ts";
-import { ConfigStore } from "./config-store.ts";
+import { startTestGateway } from "../../test/fixtures/test-gateway.ts";
+import { ConfigStore, OWN_FOLDER } from "./config-store.ts";
 import { NO_RECORDER, testCaller, testConfiguration } from "./testing/test-configuration.ts";
 
 test("a write of another tenant succeeds if a purge has stopped the embedded Concordance after its request began", async () => {
@@ -38,4 +40,17 @@ test("lists and subscriptions do not create the embedded Concordance, and subscr
   await until("both have the last change", () => [waiting, repeating].every(({ updates }) => updates.at(-1)?.key === "b"));
   expect([waiting, repeating, leaving].map(({ updates }) => updates.map(({ key }) => key).join())).toEqual(["a,b", "a,b", ""]);
   expect(notes).toEqual([]);
+});
+
+test("reading empty lists and documents does not create the embedded Concordance", async () => {
+  const gateway = await startTestGateway();
+  const read = (path: string) => gateway.request("GET", `/api/v1/${path}`);
+  for (const path of ["skills", "projects", "me/devices"]) expect(await (await read(path)).json()).toEqual({ items: [], nextCursor: null });
+  expect(await (await read("settings")).json()).toEqual({ settings: {} });
+  const empty = await read("me/preferences");
+  expect(await empty.json()).toEqual({ preferences: {} });
+  expect(await readdir(gateway.dataDir)).not.toContain(OWN_FOLDER);
+
+  const change = { body: { preferences: { a: 1 } }, headers: { "if-match": String(empty.headers.get("etag")) } };
+  expect((await gateway.request("PATCH", "/api/v1/me/preferences", change)).status).toBe(200);
 });

@@ -58,6 +58,11 @@ export class ConfigStore {
     return open.tenant(tenantId);
   }
 
+  /** Like `tenant`, but returns null instead of creating the store, so that reading starts no process. */
+  async existing(tenantId: string): Promise<TenantConfiguration | null> {
+    return (await this.mayHaveEntries()) ? this.tenant(tenantId) : null;
+  }
+
   /** See `StoreConnection.namespaces`. @throws GatewayError CONFIG_UNAVAILABLE */
   async namespaces(root: string): Promise<readonly string[]> {
     return (await inTime(this.#opened(), this.#startLimit)).namespaces(root);

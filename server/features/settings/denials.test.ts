@@ -29,7 +29,7 @@ test.each<[ConfigTarget, Permission, Permission]>([
 });
 
 test("a member who may only read the configuration reads their preferences and devices, and changes none", async () => {
-  const me = new MeOperations({ store: stub({ tenant: pass }), now: Date.now });
+  const me = new MeOperations({ store: stub({ tenant: pass, existing: pass, mayHaveEntries: pass }), now: Date.now });
   const input = stub({ deviceId: "d", body: { preferences: { a: 1 } } });
   for (const name of ["readPreferences", "listDevices", "readDevice"] as const) {
     await expectNeeds(["config:read"], (membership) => me[name](input, stub({ membership })));

@@ -20,9 +20,14 @@ const KEY = new RegExp(pattern);
 /** Entry that every change of the whole document writes, to detect concurrent changes. Lies below the document's namespace, so it is not listed. */
 const GUARD = { below: "document", key: "changed" } as const;
 
-/** Reads a namespace. @throws GatewayError CONFIG_UNAVAILABLE; MESSAGE_TOO_LARGE beyond `listBytes` */
-export async function readDocument(tenant: TenantConfiguration, namespace: string): Promise<EntryDocument> {
-  return documentOf((await tenant.contents(namespace, GATEWAY_LIMITS.listBytes)).entries);
+/**
+ * Reads a namespace.
+ *
+ * @param tenant see `ConfigStore.existing`
+ * @throws GatewayError CONFIG_UNAVAILABLE; MESSAGE_TOO_LARGE beyond `listBytes`
+ */
+export async function readDocument(tenant: TenantConfiguration | null, namespace: string): Promise<EntryDocument> {
+  return documentOf(tenant === null ? [] : (await tenant.contents(namespace, GATEWAY_LIMITS.listBytes)).entries);
 }
 
 /**

@@ -44,6 +44,7 @@ export class SkillsService {
     limit: number,
     cursor: string | undefined,
   ): Promise<{ items: Skill[]; nextCursor: string | null }> {
+    if (cursor === undefined && !(await this.#options.store.mayHaveEntries())) return { items: [], nextCursor: null };
     const tenant = await this.#tenant(tenantId);
     const { skills, nextCursor } = await new SkillStore(tenant, tenantId).list(limit, cursor);
     return { items: await seenFrom(tenant, tenantId, scope, skills), nextCursor };

@@ -32,7 +32,7 @@ export class MeOperations implements rest.MeOperations<Call> {
 
   async readPreferences(_input: rest.MeReadPreferencesInput, { membership }: Call) {
     const { namespace } = locate({ scope: "user" }, membership, "read");
-    const { values, version } = await readDocument(await this.#tenant(membership), namespace);
+    const { values, version } = await readDocument(await this.#options.store.existing(membership.tenantId), namespace);
     return versioned(version, { preferences: values });
   }
 
@@ -50,8 +50,10 @@ export class MeOperations implements rest.MeOperations<Call> {
     return versioned(version, { preferences: values });
   }
 
-  async listDevices({ limit, cursor }: rest.MeListDevicesInput, { membership }: Call) {
+  async listDevices({ limit, cursor }: rest.MeListDevicesInput, { membership }: Call): Promise<rest.MeListDevicesResult> {
     locate({ scope: "user" }, membership, "read");
+    if (cursor === undefined && !(await this.#options.store.mayHaveEntries()))
+      return { status: 200, body: { items: [], nextCursor: null } };
     const { records, nextCursor } = await listRecords(await this.#tenant(membership), devicePlaces(membership), limit, cursor);
     return { status: 200, body: { items: records.map(toDevice), nextCursor } } as const;
   }

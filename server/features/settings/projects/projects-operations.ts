@@ -35,7 +35,9 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
     this.#options = options;
   }
 
-  async list({ limit, cursor }: rest.ProjectsListInput, { membership }: Call) {
+  async list({ limit, cursor }: rest.ProjectsListInput, { membership }: Call): Promise<rest.ProjectsListResult> {
+    if (cursor === undefined && !(await this.#options.store.mayHaveEntries()))
+      return { status: 200, body: { items: [], nextCursor: null } };
     const tenant = await this.#tenant(membership);
     const { records, nextCursor } = await listRecords(tenant, projectPlaces(membership), limit, cursor);
     const items: Project[] = [];
@@ -105,7 +107,8 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
 
   /** Lists the projects with the agent and the repository that each needs. */
   async dependents(tenantId: string): Promise<Dependent[]> {
-    const tenant = await this.#options.store.tenant(tenantId);
+    const tenant = await this.#options.store.existing(tenantId);
+    if (tenant === null) return [];
     const projects: Project[] = [];
     let cursor: string | undefined;
     do {

@@ -19,7 +19,7 @@ export class SessionValuesOperations implements rest.SessionValuesOperations<Ses
   }
 
   async read(_input: rest.SessionValuesReadInput, { membership: { tenantId }, session }: SessionCall) {
-    const document = await readDocument(await this.#store.tenant(tenantId), sessionNamespace(tenantId, session.record.id));
+    const document = await readDocument(await this.#store.existing(tenantId), sessionNamespace(tenantId, session.record.id));
     return versioned(document.version, withoutOwnKeys(document));
   }
 

@@ -18,7 +18,7 @@ export class TenantSettingsOperations implements rest.TenantSettingsOperations<C
 
   async read(_input: rest.TenantSettingsReadInput, { membership }: Call) {
     const { namespace } = locate({ scope: "tenant" }, membership, "read");
-    const { values, version } = await readDocument(await this.#store.tenant(membership.tenantId), namespace);
+    const { values, version } = await readDocument(await this.#store.existing(membership.tenantId), namespace);
     return versioned(version, { settings: values });
   }
 
