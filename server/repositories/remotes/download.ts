@@ -21,6 +21,7 @@ interface SizeLimit {
 const STEPS: readonly [name: RegExp, from: number, share: number][] = [
   [/^Receiving objects:\s+(\d+)%/, 0, 80],
   [/^Resolving deltas:\s+(\d+)%/, 80, 20],
+  [/^Writing objects:\s+(\d+)%/, 0, 100],
 ];
 const MEASURE_MS = 1000;
 /** Number of files that are measured before other work may run. Synchronous calls take a quarter of the CPU time. */

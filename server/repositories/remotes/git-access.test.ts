@@ -1,6 +1,6 @@
 import { execFile } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { mkdir, readdir, writeFile } from "node:fs/promises";
+import { mkdir, readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { json, text } from "node:stream/consumers";
 import { promisify } from "node:util";
@@ -203,8 +203,25 @@ test("a mirror has no stash, survives a killed git, and keeps dropped history wh
   expect(await git(remote.mirror, "show", `${dropped}:old.txt`)).toBe("old");
 });
 
-test("a repository above the size limit leaves no mirror", async () => {
-  const { remote, mirrors } = await prepared("folder", await createRepository(), 100);
+test("the mirror of the user's own folder has only what its branches and tags reach, and does not need the folder", async () => {
+  const text = Array.from({ length: 500 }, (_, line) => `line ${line}\n`).join("");
+  const folder = await createRepository({ file: text });
+  const { remote, mirrors, shell } = await prepared("folder", folder);
+  const run = (cwd: string, script: string) => shell({ url: "", environment: {}, secrets: [] }, `set -e; cd ${cwd}; ${script}`);
+  // The committed file becomes a delta of a larger, private version.
+  const hide = "echo dropped >> file; git commit -qam dropped; git reset -q --hard HEAD~; echo stashed >> file; git stash -q; git gc -q";
+  await run(folder, `${hide}; git commit -qm loose --allow-empty; git tag -am tag v1; echo staged > new; git add new`);
+  const reached = await run(folder, "git rev-list --objects --no-object-names --branches --tags | sort");
+  await mirrors.ready({ ...remote, isOwn: true });
+  const stored = "git fsck --strict; git cat-file --batch-all-objects --batch-check='%(objectname)' | sort; find . -type f -links +1";
+  expect(await run(remote.mirror, stored)).toBe(reached);
+  await rm(folder, { recursive: true });
+  expect(await run(remote.mirror, stored)).toBe(reached);
+});
+
+test.each([false, true])("a repository above the size limit leaves no mirror; own folder: %s", async (isOwn) => {
+  const { remote: given, mirrors } = await prepared("folder", await createRepository(), 200);
+  const remote = { ...given, isOwn };
   await expect(mirrors.ready(remote)).rejects.toThrow("is larger than");
   expect(await mirrors.status(remote)).toMatchObject({ state: "failed" });
   expect(await readdir(join(remote.mirror, ".."))).toEqual([]);

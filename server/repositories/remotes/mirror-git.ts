@@ -85,10 +85,10 @@ export async function createMirror(work: MirrorWork): Promise<void> {
   for (const name of await namesIn(parent)) if (name.startsWith(prefix)) await removeTree(join(parent, name));
   const folder = join(parent, prefix + randomUUID());
   try {
-    // A local copy would include the stash and other objects that no branch or tag reaches.
+    // A local copy would include the stash and other objects that no branch or tag reaches, and share files with the folder.
     const options = [
       "--bare",
-      "--no-local",
+      remote.isOwn ? "--shared" : "--no-local",
       "--reject-shallow",
       "--progress",
       "--template=",
@@ -98,6 +98,7 @@ export async function createMirror(work: MirrorWork): Promise<void> {
     if ((await Git.outside(folder).text(["rev-parse", "--show-object-format"])) !== "sha1") {
       throw new GitError("The repository uses SHA-256, and the gateway supports only SHA-1.");
     }
+    if (remote.isOwn) await copyBorrowed(work, folder);
     if ((await headOf(folder)) === null) {
       // The remote's HEAD is detached.
       const names = (await branchesOf(folder)).map(({ name }) => name);
@@ -107,6 +108,16 @@ export async function createMirror(work: MirrorWork): Promise<void> {
   } finally {
     await removeTree(folder);
   }
+}
+
+/**
+ * Copies the objects that the refs of a shared clone reach, and ends the sharing. A fetch would also compute the ID of each object, which
+ * takes minutes for a long history. Only the user's own folder is trusted to have the right IDs.
+ */
+async function copyBorrowed(work: Download, clone: string): Promise<void> {
+  const options = ["--all", "--non-empty", "--delta-base-offset", "--progress"];
+  await download(work, Git.outside(clone), clone, ["pack-objects", ...options, "objects/pack/pack"]);
+  await rm(join(clone, "objects/info/alternates"), { force: true });
 }
 
 /** Gives a mirror the branches, tags and HEAD that its remote has now. */

@@ -136,5 +136,6 @@ test("a download may fill its folder up to the limit, and says which limit has e
   await expect(limitedDownload({ ...limits, timeoutMs: 0 }, null, waiting)).rejects.toThrow("took longer than 0 minutes");
   await expect(limitedDownload({ ...limits, signal: AbortSignal.abort() }, null, waiting)).rejects.toThrow("was cancelled");
   const lines = ["Receiving objects:  51% (1/2)", "Resolving deltas:   0%", "Resolving deltas: 100%", "remote: Receiving objects: 1%"];
+  expect(percentOf("Writing objects:  51% (1/2)")).toBe(51);
   expect(lines.map(percentOf)).toEqual([40, 80, 100, null]);
 });
