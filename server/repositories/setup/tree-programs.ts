@@ -21,6 +21,11 @@ export async function lacksText(folder: string, text: string, signal: AbortSigna
   return (await run("grep", ["-rqF", "-e", text, folder], signal)) === 1;
 }
 
+/** Whether no file in some folders has a second name. False if that cannot be determined. */
+export async function lacksHardLinks(folders: readonly string[], signal: AbortSignal): Promise<boolean> {
+  return (await run("find", [...folders, "-type", "f", "-links", "+1", "-exec", "false", "{}", "+"], signal)) === 0;
+}
+
 async function run(command: string, args: string[], signal?: AbortSignal): Promise<number | null> {
   signal?.throwIfAborted();
   const program = await startBySpawner({ command, args, cwd: "/", env: minimalEnvironment(process.env), shell: false });

@@ -34,7 +34,7 @@ export async function runFix(
     ({ name: "set-up", command, timeLimitMs: LIMITS.setupTimeout, output: new SetupOutput(), signal }) as const;
   const setUp = async (before: string) => {
     if (!setupCommand) return true;
-    const { exitCode } = await workspace.setUp(asSetup(setupCommand));
+    const { exitCode } = await workspace.setUpOnce(asSetup(setupCommand));
     const changes = await changedPaths(store.git, before, await workspace.readTree(signal));
     const generated = await generatedPaths(
       store.git,

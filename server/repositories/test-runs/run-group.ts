@@ -39,6 +39,8 @@ export class RunGroup {
   readonly #idle = new Set<RunWorkspace>();
   readonly #stopHolding: () => void;
   #store: CheckpointStore | undefined;
+  /** The removal that was begun last. */
+  #removal: Promise<void> | undefined;
 
   /** @param name no other open group has it, on any gateway */
   constructor(services: RunServices, name: string) {
@@ -79,7 +81,9 @@ export class RunGroup {
       throw error;
     } finally {
       if (isKept) this.#idle.add(workspace);
-      else await workspace.remove();
+      else await this.#discard(workspace);
+      // The caller needs space to store the result.
+      if (!isKept && (await hasMetFullDisk(disk))) await this.#removal;
     }
   }
 
@@ -87,6 +91,7 @@ export class RunGroup {
   async close(): Promise<void> {
     this.#stopHolding();
     await this.#trim(0);
+    await this.#removal;
     await this.#removeFolders();
   }
 
@@ -140,7 +145,15 @@ export class RunGroup {
   }
 
   async #trim(size: number): Promise<void> {
-    for (const workspace of this.#idle) if (this.#idle.size > size && this.#idle.delete(workspace)) await workspace.remove();
+    for (const workspace of this.#idle) if (this.#idle.size > size && this.#idle.delete(workspace)) await this.#discard(workspace);
+  }
+
+  /** Removes a workspace in the background. Waits for the removal before it, so that they do not pile up on the disk. */
+  async #discard(workspace: RunWorkspace): Promise<void> {
+    await workspace.end();
+    const earlier = this.#removal;
+    this.#removal = Promise.resolve(earlier).then(() => workspace.removeFiles());
+    await earlier;
   }
 
   async #removeFolders(): Promise<void> {

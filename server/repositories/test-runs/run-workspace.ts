@@ -29,7 +29,7 @@ import { abbreviatedPaths } from "../git-commands.ts";
 import { isNpmInput, isPlainInstallation } from "../setup/npm-installation.ts";
 import { type CommandExit, type RepositoryCommand, runCommand } from "../setup/run-command.ts";
 import { SavedSetup, type SetupPlace } from "../setup/saved-setup.ts";
-import { copyTree, removeIdleTree } from "../setup/tree-programs.ts";
+import { copyTree, lacksHardLinks, removeIdleTree } from "../setup/tree-programs.ts";
 import type { RestoreTasks } from "./restore.worker.ts";
 import { affectsCheckout, affectsSetup, watchInputs } from "./setup-inputs.ts";
 import type { TestRunRequest } from "./test-run.ts";
@@ -103,7 +103,7 @@ export class RunWorkspace {
 
   /** Runs the set-up command or copies a session's result of it, and saves the state if other runs can use it. */
   async setUp(setup: RepositoryCommand): Promise<CommandExit> {
-    if (isPlainInstallation(setup.command) && (await this.#withPlace(setup, (place) => new SavedSetup(place, setup).restore()))) {
+    if (await this.#copyInstallation(setup)) {
       await this.save(setup.command, ({ path }) => isNpmInput(path), setup.signal);
       return { exitCode: 0 };
     }
@@ -113,6 +113,19 @@ export class RunWorkspace {
     const inputs = exit.exitCode === 0 && !setup.signal.aborted ? await readInputs() : null;
     if (inputs !== null) await this.save(setup.command, (change) => affectsSetup(inputs, change), setup.signal);
     return exit;
+  }
+
+  /** Like `setUp`, for a workspace that no other run will use. It is copied only to keep the run from writing into a package cache. */
+  async setUpOnce(setup: RepositoryCommand): Promise<CommandExit> {
+    const { command, signal } = setup;
+    const exit = (await this.#copyInstallation(setup)) ? { exitCode: 0 } : await this.run(setup);
+    if (exit.exitCode === 0 && !(await lacksHardLinks(this.#folders.filter(existsSync), signal)))
+      await this.save(command, () => true, signal);
+    return exit;
+  }
+
+  async #copyInstallation(setup: RepositoryCommand): Promise<boolean> {
+    return isPlainInstallation(setup.command) && (await this.#withPlace(setup, (place) => new SavedSetup(place, setup).restore())) === true;
   }
 
   /** Saves the present state for further runs. @param command the set-up that has led to it; null for none */
@@ -206,12 +219,16 @@ export class RunWorkspace {
     return text;
   }
 
-  /** Never rejects. */
-  async remove(): Promise<void> {
-    const { git, repositories, layout, logger } = this.#services;
-    const { id } = this.#session;
-    await Promise.all([git.sandboxes.release(id), repositories.end(id)]);
-    await removeSessionFiles(layout, id, removeIdleTree).catch((error: unknown) =>
+  /** Ends its git sandbox and its access to the remote. Never rejects. */
+  async end(): Promise<void> {
+    const { git, repositories } = this.#services;
+    await Promise.all([git.sandboxes.release(this.#session.id), repositories.end(this.#session.id)]);
+  }
+
+  /** Call it after `end`. Never rejects. */
+  async removeFiles(): Promise<void> {
+    const { layout, logger } = this.#services;
+    await removeSessionFiles(layout, this.#session.id, removeIdleTree).catch((error: unknown) =>
       logger.warn({ error }, "removing the folder of a test run failed"),
     );
   }

@@ -1,9 +1,13 @@
 /*
  * Finds the files on which a set-up depends by their access times. A list of manifests would not suffice: a set-up that builds or installs
- * the project itself would leave one attempt's code in the run of another.
+ * the project itself would leave one attempt's code in the run of another. The calls for each file are synchronous, because promises take
+ * five times as long.
  */
-import { lstat, lutimes, readdir, readFile, realpath } from "node:fs/promises";
+import { lstatSync, lutimesSync, type Stats } from "node:fs";
+import { readdir, readFile, realpath } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
+import { orElse } from "../../agents/process/process-table.ts";
+import { yieldIfBusy } from "../../core/util/time-slice.ts";
 import type { TreeChange } from "../../sessions/changes/tree-diff.ts";
 
 /** Whether the set-up has read or changed it, for each file and folder that existed before. The root is `.`. */
@@ -23,19 +27,23 @@ const PROBE = ".git/HEAD";
  */
 export async function watchInputs(workspace: string, files: readonly string[]): Promise<() => Promise<SetupInputs | null>> {
   const root = await realpath(workspace);
-  const factsOf = (path: string) => lstat(join(root, path)).catch(() => null);
+  const factsOf = (path: string) => orElse<Stats | null>(() => lstatSync(`${root}/${path}`), null);
   const changeTimes = new Map<string, number | undefined>();
-  for (const path of new Set([PROBE, ...files].flatMap((file) => [file, ...foldersOf(file)]))) {
-    const facts = await factsOf(path);
-    if (facts !== null) await lutimes(join(root, path), 0, facts.mtime);
-    changeTimes.set(path, (await factsOf(path))?.ctimeMs);
+  for (const file of [PROBE, ...files]) {
+    await yieldIfBusy();
+    for (let path = file; !changeTimes.has(path); path = dirname(path)) {
+      const facts = factsOf(path);
+      if (facts !== null) lutimesSync(`${root}/${path}`, 0, facts.mtime);
+      changeTimes.set(path, factsOf(path)?.ctimeMs);
+    }
   }
   await Promise.all([readFile(join(root, PROBE)), readdir(join(root, dirname(PROBE)))]);
-  if (!(await factsOf(PROBE))?.atimeMs || !(await factsOf(dirname(PROBE)))?.atimeMs) return async () => null;
+  if (!factsOf(PROBE)?.atimeMs || !factsOf(dirname(PROBE))?.atimeMs) return async () => null;
   return async () => {
     const inputs = new Map<string, boolean>();
     for (const [path, changedAt] of changeTimes) {
-      const facts = await factsOf(path);
+      await yieldIfBusy();
+      const facts = factsOf(path);
       inputs.set(path, facts?.atimeMs !== 0 || (!facts.isDirectory() && facts.ctimeMs !== changedAt));
     }
     return inputs;
