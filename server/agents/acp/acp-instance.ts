@@ -134,6 +134,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
   #replayedAt = Number.NEGATIVE_INFINITY;
   /** Whether the gateway is shutting the agent down. Its exit is then no failure. */
   #isShuttingDown = false;
+  /** Whether the last turn with work was stopped. */
+  #isStopped = false;
 
   constructor({ entry, context, root, environment, ofAgent, group, failures, notices }: AcpInstanceOptions) {
     this.root = root;
@@ -356,7 +358,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
       earlier: this.#earlierTerminals,
     });
     const onCommandLeft = (id: string, title: string | undefined) => this.#tasks.add(id, "command", title);
-    const mapper = new EventMapper({
+    const mapper: EventMapper = new EventMapper({
       root: this.root,
       output,
       usage: this.#usage,
@@ -365,9 +367,13 @@ export class AcpInstance implements AgentInstance, RequestContext {
       checklist: this.#checklist,
       terminals,
       onCommandLeft,
+      isStopped: () => turn.isCancelled,
     });
     const hosted = new HostedTerminals({ root: this.root, output: terminals, warn: (message, text) => this.#log.warn(message, text) });
     const turn = new AcpTurn(output, mapper, hosted, terminals, () => this.#signals.current);
+    const isForbidden = input === null && this.#mustStayIdle;
+    const defiesStop = isForbidden && this.#pending.isWaiting;
+    this.#isStopped = isForbidden;
     if (this.#session?.canFork) this.#writer?.revise();
     this.#usage.beginTurn();
     this.#turn = turn;
@@ -388,6 +394,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
       this.#lastTurn = turn;
       this.#terminals.output = null;
     });
+    // Users have to see what the agent has done before it received the cancellation.
+    if (defiesStop) this.cancel();
     const endTasks = (isComplete: boolean) => this.#tasks.endTurn(isComplete, this.#signals.isResuming);
     outcome.then(
       ({ kind }) => endTasks(kind === "complete"),
@@ -400,8 +408,22 @@ export class AcpInstance implements AgentInstance, RequestContext {
   }
 
   cancel(): void {
+    this.#isStopped = true;
     this.#turn?.cancel();
     this.#runner.cancel();
+    for (const id of this.#tasks.stopTurn()) if (this.subagents.has(id)) this.#prompts.cancelSession(id);
+  }
+
+  /** Whether a stop forbids the agent to work. It does so until the next prompt, except for work that an earlier turn has left behind. */
+  get #mustStayIdle(): boolean {
+    if (!this.#isStopped || this.#isShuttingDown) return false;
+    if (this.#turn?.isCancelled) return true;
+    return !this.#tasks.explainsWork && this.#terminals.running.length === 0;
+  }
+
+  /** Cancels work that the agent begins after a stop, as Claude Code does when it learns that its background command was killed. */
+  #enforceStop(): void {
+    if (this.#mustStayIdle) this.#prompts.cancelAny();
   }
 
   steer(content: string): boolean {
@@ -477,8 +499,11 @@ export class AcpInstance implements AgentInstance, RequestContext {
     if (!isRecord(params)) return;
     const { sessionId, update } = params;
     if (this.sessionId !== null && sessionId !== this.sessionId && !this.subagents.has(sessionId)) return;
+    const wasWorking = this.#signals.isWorking;
     // Until its first turn, an agent may replay the states of its former process.
     if ((this.#turn ?? this.#lastTurn) !== null) this.#signals.update(fieldsOf(update), sessionId !== this.sessionId);
+    const beginsWork = fieldsOf(update)["sessionUpdate"] === "tool_call" || (this.#signals.isWorking && !wasWorking);
+    if (beginsWork && sessionId === this.sessionId) this.#enforceStop();
     for (const converted of this.subagents.convert(sessionId, this.#compactions.convert(withStatusAsNotice(update, this.known))))
       this.#handle(this.#failure.shown(converted));
     if (this.#turn !== null && sessionId === this.sessionId && completesCompaction(fieldsOf(update))) this.#restorer?.forgetInstructions();
@@ -486,8 +511,10 @@ export class AcpInstance implements AgentInstance, RequestContext {
 
   #rawMessage(message: Fields): void {
     this.#signals.message(message);
+    // Claude Code takes up a queued notification without reporting that it was idle.
+    if (this.#signals.isWorking) this.#enforceStop();
     // The first output may take a minute.
-    if (this.#turn === null && this.#signals.isResuming) void this.#needTurn();
+    if (this.#turn === null && this.#signals.isResuming && !this.#mustStayIdle) void this.#needTurn();
     const usage = this.#resumedUsage.read(message);
     const event = usage && this.#turn && this.#usage.resumed(usage, this.#prompts.isPrompted);
     if (event) this.#turn?.output.emit(event);

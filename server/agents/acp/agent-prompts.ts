@@ -144,8 +144,12 @@ export class AgentPrompts {
   /** Cancels the agent's work, even if no prompt is running. */
   cancelAny(): void {
     this.#isPrompted = false;
-    const { connection, sessionId } = this.#options;
-    const sent = connection.agent.notify(methods.agent.session.cancel, { sessionId: sessionId() });
+    this.cancelSession(this.#options.sessionId());
+  }
+
+  /** Cancels the work in the agent's session, or in that of a sub-agent. */
+  cancelSession(sessionId: string): void {
+    const sent = this.#options.connection.agent.notify(methods.agent.session.cancel, { sessionId });
     // Sending fails only if the agent has exited.
     sent.catch(() => undefined);
   }

@@ -31,9 +31,14 @@ export class AgentSignals {
     return { state, at: this.#changedAt, mayResume: this.#tasks.hasNewResult };
   }
 
+  /** Whether the agent has reported that it works. */
+  get isWorking(): boolean {
+    return this.#isWorking === true;
+  }
+
   /** Whether the agent works on the result of a background task. */
   get isResuming(): boolean {
-    return this.#isWorking === true && this.#tasks.hasNewResult;
+    return this.isWorking && this.#tasks.hasNewResult;
   }
 
   /** Handles a message of Claude Code, see `KnownAgent.rawMessageMethod`. */

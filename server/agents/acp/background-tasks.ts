@@ -11,6 +11,8 @@ const TITLE_LENGTH = 200;
 
 interface Task {
   readonly work: BackgroundWork;
+  /** The turn that has started the task. */
+  readonly origin: { isStopped: boolean };
   /** Runs from the end of the turn that has started the task. */
   timer?: NodeJS.Timeout;
   /** Whether it has run for so long that it is taken for a server. */
@@ -41,6 +43,8 @@ export class BackgroundTasks {
   /** Whether the last turn has completed with pending work, and no other has begun. */
   #owesTurn = false;
   #resumeTimer: NodeJS.Timeout | undefined;
+  /** Origin of new tasks. */
+  #origin: Task["origin"] = { isStopped: false };
 
   constructor(options: BackgroundTasksOptions) {
     this.#options = options;
@@ -56,6 +60,18 @@ export class BackgroundTasks {
     return this.#settled.some(({ isOverdue }) => !isOverdue);
   }
 
+  /** Whether a task of a turn that was not stopped can be the reason why the agent works. A new result is the likelier reason. */
+  get explainsWork(): boolean {
+    const tasks = this.hasNewResult ? this.#settled.filter(({ isOverdue }) => !isOverdue) : [...this.#tasks.values()];
+    return tasks.some(({ origin }) => !origin.isStopped);
+  }
+
+  /** Records that the running turn is stopped. Returns the IDs of the tasks that it has started. */
+  stopTurn(): string[] {
+    this.#origin.isStopped = true;
+    return [...this.#tasks].filter(([, { origin }]) => origin === this.#origin).map(([id]) => id);
+  }
+
   has(id: unknown): boolean {
     return typeof id === "string" && this.#tasks.has(id);
   }
@@ -63,7 +79,8 @@ export class BackgroundTasks {
   /** No-op for a known task. */
   add(id: string, kind: BackgroundWork["kind"], title: string = kind === "command" ? "Command" : "Sub-agent"): void {
     if (this.#tasks.has(id)) return;
-    const task = { work: { kind, title: truncate(this.#options.clean(title), TITLE_LENGTH), startedAt: Date.now() } };
+    const work = { kind, title: truncate(this.#options.clean(title), TITLE_LENGTH), startedAt: Date.now() };
+    const task = { work, origin: this.#origin };
     this.#tasks.set(id, task);
     if (this.#owesTurn) this.#limit(task);
     this.#report();
@@ -74,7 +91,7 @@ export class BackgroundTasks {
     if (task === undefined) return;
     clearTimeout(task.timer);
     this.#tasks.delete(id);
-    this.#settled.push({ work: task.work });
+    this.#settled.push({ work: task.work, origin: task.origin });
     this.#report();
   }
 
@@ -83,6 +100,7 @@ export class BackgroundTasks {
     const notices = this.#settled.filter(({ isOverdue }) => isOverdue || isSilent).slice(-MAX_REPORTED);
     clearTimeout(this.#resumeTimer);
     this.#settled = [];
+    this.#origin = { isStopped: false };
     this.#owesTurn = false;
     this.#report();
     return notices.map(({ work, isOverdue }) => ({
@@ -94,6 +112,7 @@ export class BackgroundTasks {
 
   /** @param isResuming whether the agent already works on the result of a task, which then stays pending until the next turn */
   endTurn(isComplete: boolean, isResuming: boolean): void {
+    this.#origin = { isStopped: false };
     for (const task of this.#tasks.values()) this.#limit(task);
     if (isComplete && isResuming && this.#reported.length === 0) this.#send(this.#settled.map(({ work }) => work));
     this.#owesTurn = isComplete && this.#reported.length > 0;

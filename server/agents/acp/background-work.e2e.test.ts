@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -14,7 +15,8 @@ async function stage(fields: Partial<AcpAgent> = {}, known = "claude") {
   const client = await gateway.connect();
   const sessionId = await client.createSession("tester");
   await client.join(sessionId);
-  const release = () => writeFile(join(gateway.dataDir, "sessions", sessionId, "workspace", "go"), "");
+  const pathOf = (name: string) => join(gateway.dataDir, "sessions", sessionId, "workspace", name);
+  const release = () => writeFile(pathOf("go"), "");
   const furtherEnd = async () => {
     const end = await client.turnEnd((await client.next("turn_started", ({ startedBy }) => startedBy === "agent")).turnId);
     checkLog(client.eventsOf(sessionId));
@@ -25,7 +27,7 @@ async function stage(fields: Partial<AcpAgent> = {}, known = "claude") {
     const posted = body && { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
     return (await fetch(`${gateway.url}/api/v1${path}`, posted)).json();
   };
-  return { client, sessionId, release, furtherEnd, api };
+  return { client, sessionId, pathOf, release, furtherEnd, api };
 }
 
 const PENDING = [{ kind: "command", title: "Slow tests" }];
@@ -79,6 +81,30 @@ test("a turn ends although the agent never reports that it is idle", async () =>
   await client.runTurn(sessionId, "resume go pause 999999");
   await release();
   expect(await furtherEnd()).toMatchObject({ type: "turn_complete", finalText: "before" });
+});
+
+test("after a stop, the agent continues for the task of an earlier turn, but not for that of the stopped one", async () => {
+  const { client, sessionId, pathOf, release, furtherEnd } = await stage();
+  await client.runTurn(sessionId, "resume go say fixed");
+  const stopped = client.runTurn(sessionId, "relapse beside");
+  await client.next("text_delta", ({ text }) => text === "working");
+  await client.request({ type: "stop_turn", sessionId }, "ack");
+  expect(await stopped).toMatchObject({ type: "turn_stopped" });
+  await expect.poll(() => existsSync(pathOf("idle")), { timeout: 10_000 }).toBe(true);
+  expect(existsSync(pathOf("continued"))).toBe(false);
+  await release();
+  expect(await furtherEnd()).toMatchObject({ type: "turn_complete", finalText: "fixed" });
+});
+
+test("work that an agent begins long after a stop is stopped too", async () => {
+  const { client, sessionId, release, furtherEnd } = await stage();
+  await client.runTurn(sessionId, "once go say again");
+  const stopped = client.runTurn(sessionId, "work");
+  await client.next("text_delta", ({ text }) => text === "working");
+  await client.request({ type: "stop_turn", sessionId }, "ack");
+  await stopped;
+  await release();
+  expect(await furtherEnd()).toMatchObject({ type: "turn_stopped" });
 });
 
 test("a stop ends the background work", async () => {

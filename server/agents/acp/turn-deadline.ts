@@ -42,7 +42,7 @@ export function endOfSilentTurn(turn: SilentTurn): number {
  */
 function afterAnswer({ since, activeAt, hasOpenTools, isCancelled, endsWithResponse, signal }: SilentTurn): number {
   const latest = since + LIMITS.lastWordsTime;
-  if ((hasOpenTools || signal?.mayResume) && !isCancelled) return latest;
+  if (isCancelled ? signal?.state === "working" : hasOpenTools || signal?.mayResume) return latest;
   return Math.min(Math.max(since, activeAt) + (endsWithResponse ? BRIEF_QUIET_MS : LIMITS.lastWordsQuiet), latest);
 }
 

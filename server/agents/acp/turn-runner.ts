@@ -61,9 +61,16 @@ export class TurnRunner {
       this.#prompts.turnEnded();
       // A request that has failed had the guidance, which stays in the conversation.
       if (!turn.isCancelled) this.#steering.unread.confirmStep();
-      // An agent may report the end of a command. That report must not start another turn.
-      if (turn.isCancelled && (await this.#commands.kill())) await turn.whenSilent({ isAnswered: true, endsWithResponse: false });
+      if (turn.isCancelled) await this.#endCommands(turn);
     }
+  }
+
+  async #endCommands(turn: AcpTurn): Promise<void> {
+    if (!(await this.#commands.kill())) return;
+    // An agent may report the end of a command. That report must not start another turn.
+    const spoke = await turn.whenSilent({ isAnswered: true, endsWithResponse: false });
+    // It may also have started a further command before it was cancelled again.
+    if (spoke) await this.#commands.kill();
   }
 
   /** See `AgentInstance.steer`. */

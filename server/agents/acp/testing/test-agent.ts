@@ -73,6 +73,11 @@ const aborted = (signal: AbortSignal) =>
 const never = () => new Promise<never>(() => undefined);
 const raw = (data: string | Buffer) => new Promise<void>((resolve) => process.stdout.write(data, () => resolve()));
 
+/** Sends a message of Claude Code. */
+const sendRaw = (message: object) => raw(`${JSON.stringify({ jsonrpc: "2.0", method: "_claude/sdkMessage", params: { message } })}\n`);
+const listTasks = (tasks: object[]) => sendRaw({ type: "system", subtype: "background_tasks_changed", tasks });
+const reportState = (state: string) => sendRaw({ type: "system", subtype: "session_state_changed", state });
+
 /** Writes the result of a request, or its error code, as the answer. */
 async function tell(scene: Scene, request: Promise<unknown>): Promise<PromptResponse> {
   const result = await request.catch((error: unknown) => ({ error: error instanceof RequestError ? error.code : String(error) }));
@@ -365,11 +370,8 @@ const DEEDS: Readonly<Record<string, (scene: Scene) => Promise<PromptResponse>>>
   /** Starts a command in the background as Claude Code does. When a file exists, it ends, and another command runs: `resume go say fixed`. */
   async resume(scene) {
     const [name = "", deed = "", rest = ""] = scene.rest.split(/ (\S+) ?(.*)/s);
-    const send = (message: object) => raw(`${JSON.stringify({ jsonrpc: "2.0", method: "_claude/sdkMessage", params: { message } })}\n`);
-    const list = (tasks: object[]) => send({ type: "system", subtype: "background_tasks_changed", tasks });
-    const state = (state: string) => send({ type: "system", subtype: "session_state_changed", state });
-    await state("running");
-    await list([
+    await reportState("running");
+    await listTasks([
       { task_id: "a", ambient: true },
       { task_id: "b", task_type: "local_bash", description: "Slow tests" },
     ]);
@@ -382,15 +384,39 @@ const DEEDS: Readonly<Record<string, (scene: Scene) => Promise<PromptResponse>>>
     });
     await scene.say("started");
     setImmediate(async () => {
-      await state("idle");
+      await reportState("idle");
       while (!existsSync(`${cwd}/${name}`)) await delay(5, undefined, { ref: false });
-      await list([]);
-      await state("running");
+      await listTasks([]);
+      await reportState("running");
       await DEEDS[deed]?.({ ...scene, rest });
-      await send({ type: "result", origin: { kind: "task-notification" }, usage: { input_tokens: 30, output_tokens: 5 } });
-      await state("idle");
+      await sendRaw({ type: "result", origin: { kind: "task-notification" }, usage: { input_tokens: 30, output_tokens: 5 } });
+      await reportState("idle");
     });
     return END;
+  },
+  /**
+   * Works until it is cancelled. Like Claude Code, it works again when its background command was killed, and creates the file `continued`
+   * unless it is cancelled again. It keeps listing the task of `resume` if the argument is `beside`.
+   */
+  async relapse({ sessionId, cancelled, rest, say }) {
+    const others = rest === "beside" ? [{ task_id: "b" }] : [];
+    const command = spawn("sleep", ["1000"], { env: { ...process.env, CLAUDE_CODE_CHILD_SESSION: "1" }, stdio: "ignore" });
+    command.once("exit", async () => {
+      const again = new AbortController();
+      cancels.set(sessionId, again);
+      await listTasks(others);
+      await reportState("running");
+      await Promise.race([aborted(again.signal), delay(2000)]);
+      if (!again.signal.aborted) appendFileSync(`${cwd}/continued`, "");
+      await reportState("idle");
+      appendFileSync(`${cwd}/idle`, "");
+    });
+    await reportState("running");
+    await listTasks([...others, { task_id: "c" }]);
+    await say("working");
+    await aborted(cancelled);
+    await reportState("idle");
+    return CANCELLED;
   },
   /** Asks without waiting, as Codex does. Its work after the answer fails with a message, and with `limit` at a usage limit. */
   async inquire({ client, sessionId, rest, say, update }) {

@@ -394,3 +394,14 @@ test("the output of a command that arrives as two messages is kept once, and oth
   expect(count(chunk("a"), call(), chunk("b"))).toBe(2);
   expect(count(chunk("a", "Context"), chunk("b", "Context"))).toBe(2);
 });
+
+test.each([
+  ["The user doesn't want to proceed with this tool use. STOP what you are doing.", "The tool call was stopped."],
+  ["Killed after 3 of 9 tests.", "Killed after 3 of 9 tests."],
+])("a tool call that fails after a stop is interrupted, and shows no instruction for the model: %s", (reported, message) => {
+  const output = new RecordingOutput();
+  const mapper = new EventMapper({ root: ROOT, output, usage: new UsageMeter(), now: () => 0, isStopped: () => true });
+  mapper.update(call({ status: "in_progress" }));
+  mapper.update(change({ status: "failed", rawOutput: reported }));
+  expect(output.recorded.slice(2)).toEqual([{ type: "tool_error", toolCallId: "t", message, interrupted: true }]);
+});

@@ -24,6 +24,8 @@ export interface EventMapperOptions {
   readonly checklist?: ShownChecklist;
   /** Called for each command that the agent leaves running after the turn. */
   readonly onCommandLeft?: (toolCallId: string, title: string | undefined) => void;
+  /** Returns whether the turn was stopped. */
+  readonly isStopped?: () => boolean;
   /** Receives the terminals that tool calls show. */
   readonly terminals?: Pick<TerminalOwners, "assign" | "settle">;
 }
@@ -42,10 +44,10 @@ export class EventMapper {
   #onlyChunk: Fields | null | undefined;
 
   constructor(options: EventMapperOptions) {
-    const { root, output, now, unfinished = new Map(), terminals, checklist = {} } = options;
+    const { root, output, now, unfinished = new Map(), terminals, checklist = {}, isStopped } = options;
     this.#plans = new Plans(output, checklist);
     this.#options = options;
-    this.#toolCalls = new ToolCalls(root, (event) => output.emit(event), now, unfinished, terminals);
+    this.#toolCalls = new ToolCalls(root, (event) => output.emit(event), now, unfinished, terminals, isStopped);
   }
 
   /** Handles the `update` of a `session/update`. */

@@ -20,6 +20,9 @@ const MAX_OPEN_CALLS = 10_000;
 /** Length of the progress messages that are kept for a tool call, in UTF-16 units. */
 const MAX_PROGRESS_UNITS = 16 * 1024;
 
+/** Text that Claude Code sends to its model as the result of a stopped tool call. */
+const STOP_INSTRUCTION = "The user doesn't want to proceed with this tool use.";
+
 const KINDS: Readonly<Record<ToolKind, true>> = {
   read: true,
   edit: true,
@@ -93,12 +96,14 @@ export class ToolCalls {
   readonly #ended = new Set<string>();
   readonly #unfinished: UnfinishedCalls;
   readonly #terminals: Pick<TerminalOwners, "assign" | "settle"> | undefined;
+  readonly #isStopped: () => boolean;
 
   /**
    * @param root absolute path of the workspace
    * @param now returns a monotonic time in ms
    * @param unfinished shared by all turns of an agent
    * @param terminals receives the terminals that tool calls show
+   * @param isStopped returns whether the turn was stopped
    */
   constructor(
     root: string,
@@ -106,7 +111,9 @@ export class ToolCalls {
     now: () => number,
     unfinished: UnfinishedCalls,
     terminals?: Pick<TerminalOwners, "assign" | "settle">,
+    isStopped = () => false,
   ) {
+    this.#isStopped = isStopped;
     this.#unfinished = unfinished;
     this.#terminals = terminals;
     this.#root = root;
@@ -124,6 +131,11 @@ export class ToolCalls {
     if (toolCallId === undefined || this.#ended.has(toolCallId)) return;
     const call = this.#open.get(toolCallId) ?? this.#start(toolCallId, fields);
     if (call === undefined) return;
+    if (fields["status"] === "failed" && this.#isStopped() && JSON.stringify(fields).includes(STOP_INSTRUCTION)) {
+      if (!call.called) this.#call(call);
+      this.#end(call, "The tool call was stopped.");
+      return;
+    }
     // Claude Code asks with an empty input if its model has written the plan into the call, and not into a file.
     const omitsPlan = isAsked && call.known.kind === "switch_mode" && !isKnown(fields["rawInput"]);
     this.#merge(call.known, omitsPlan ? { ...fields, rawInput: undefined } : fields);
@@ -303,7 +315,7 @@ export class ToolCalls {
     const contentText = toolContentText(content);
     this.work.record(known.title ?? call.toolName, failure ?? contentText);
     if (failure !== null) {
-      this.#emit({ type: "tool_error", toolCallId, message: failure });
+      this.#emit({ type: "tool_error", toolCallId, message: failure, ...(this.#isStopped() && { interrupted: true }) });
       return;
     }
     this.#emit({
