@@ -1,7 +1,15 @@
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { ScriptedAgents } from "../agents/testing/scripted-agents.ts";
 import { JobRunner } from "../core/jobs/job-runner.ts";
 import { startTestGateway } from "../test/fixtures/test-gateway.ts";
+import { stopModules } from "./app.ts";
+
+test("a shutdown continues without a module that does not stop, and logs its name", async () => {
+  const warn = vi.fn();
+  const slow = { name: "slow", stop: () => new Promise<never>(() => undefined) };
+  await stopModules([slow, { name: "quick", stop: async () => undefined }], { warn }, 1);
+  expect(warn).toHaveBeenCalledExactlyOnceWith({ parts: ["slow"] }, expect.any(String));
+});
 
 test("a queued turn waits for the next gateway if the turn before it ends while the shutdown waits for jobs", async () => {
   const agents = new ScriptedAgents();

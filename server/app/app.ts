@@ -19,6 +19,8 @@ import type { Transports } from "./transports.ts";
 
 /** Maximum time for which requests wait for built-in accounts after a restart, in ms. */
 const ACCOUNTS_MS = 30_000;
+/** Maximum time for which a shutdown waits for `Module.stop`, in ms. Closing the sessions needs the rest of `shutdownTime`. */
+const STOP_MS = 2500;
 const SWEEP_CLAIM = { key: "sweep/daily", tenantId: "" };
 
 /** Dependencies supplied by the caller of `startApp`. */
@@ -50,6 +52,8 @@ export interface App {
    * @param isHandedOver another gateway follows: turns whose agents outlive this one continue
    */
   close(reason: string, isHandedOver?: boolean): Promise<void>;
+  /** Makes the agent hosts kill all agents and their processes. Synchronous, for a process that exits before `close` is done. */
+  endAgents(): void;
 }
 
 /**
@@ -126,6 +130,7 @@ export async function startApp({ listener, onBuilt, metrics = new Metrics(), now
     opened: opening,
     notice,
     drain: gateways.drain,
+    endAgents: () => parts.hosts.close(),
     async close(reason, isHandedOver = false) {
       closing.abort();
       clearInterval(sweeping);
@@ -147,7 +152,7 @@ export async function startApp({ listener, onBuilt, metrics = new Metrics(), now
         await waitAtMost(Promise.all(changes), LIMITS.shutdownTime / 2);
       }
       await Promise.all([jobs.journalReaders.close(), jobs.runner.close(), tenants.purges.close()]);
-      await Promise.all(all.map((module) => module.stop?.()));
+      await stopModules(all, core.logger);
       await unlessFenced(Promise.all((await ending()).map((session) => session.close("shutdown"))));
       if (isHandedOver) parts.hosts.leave();
       await unlessFenced(parts.eventLog.flush());
@@ -164,6 +169,20 @@ export async function startApp({ listener, onBuilt, metrics = new Metrics(), now
       await core.tracing.close();
     },
   };
+}
+
+/**
+ * Calls `stop` of each module. A slow one, which for example removes a large folder, continues in the background. If the process exits
+ * first, it leaves no more behind than after a kill.
+ */
+export async function stopModules(modules: readonly NamedModule[], logger: Pick<Logger, "warn">, waitMs = STOP_MS): Promise<void> {
+  const pending = new Set(modules);
+  const stop = async (module: NamedModule) => {
+    await module.stop?.();
+    pending.delete(module);
+  };
+  await waitAtMost(Promise.all(modules.map(stop)), waitMs);
+  if (pending.size > 0) logger.warn({ parts: [...pending].map(({ name }) => name) }, "shutdown continues before all parts have stopped");
 }
 
 /** Calls `startTenant` of each module for the tenants that need it. Logs failures, so that they do not affect other tenants. */

@@ -146,6 +146,8 @@ function endOnSignals(app: App, { config, listener }: Bootstrap, logger: Logger,
     if (ending) process.exit(EXIT_FAILURE);
     ending = true;
     const isRestart = signal === "SIGUSR2";
+    // Agent hosts would otherwise wait for another gateway after a shutdown that has timed out, failed or was forced.
+    if (!isRestart) process.once("exit", () => app.endAgents());
     const exit = () => {
       if (!isRestart) process.exit(0);
       reportExit();

@@ -1,7 +1,11 @@
 import { once } from "node:events";
+import { writeFile } from "node:fs/promises";
 import { connect } from "node:net";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { CLOSE_CODES } from "../../generated/gateway/close-codes.ts";
+import { testAgentEntry } from "../agents/acp/testing/start-test-agent.ts";
+import { isRunning } from "../agents/process/testing/processes.ts";
 import { GatewayProcess } from "./fixtures/gateway-process.ts";
 import { temporaryFolder } from "./fixtures/temporary-folder.ts";
 import { TestClient } from "./fixtures/test-client.ts";
@@ -38,6 +42,22 @@ test.each(["SIGTERM", "SIGINT"] as const)(
     }
   },
 );
+
+test("a shutdown that is cut short still ends the agents and what they have started", async () => {
+  const folder = await temporaryFolder();
+  await writeFile(join(folder, "agents.json"), JSON.stringify({ test: testAgentEntry() }));
+  const gateway = await GatewayProcess.start({ dataDir: join(folder, "data"), env: { AGENTS_FILE: join(folder, "agents.json") } });
+  const client = await TestClient.connect(gateway.url);
+  const sessionId = await client.createSession("test");
+  await client.join(sessionId);
+  await client.runTurn(sessionId, "leave detached");
+  const server = Number((await client.next("text_delta")).text);
+  expect(isRunning(server)).toBe(true);
+  // The gateway receives both signals together, before it closes any session.
+  for (const signal of ["SIGSTOP", "SIGTERM", "SIGINT"]) process.kill(gateway.pid, signal);
+  expect(await gateway.end("SIGCONT")).toBe(1);
+  await expect.poll(() => isRunning(server), { timeout: 10_000 }).toBe(false);
+});
 
 test("a gateway that shuts down takes no new connections", async () => {
   const gateway = await GatewayProcess.start({ dataDir: await temporaryFolder() });

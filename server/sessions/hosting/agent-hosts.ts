@@ -200,7 +200,7 @@ export class AgentHosts {
     await ending?.catch(() => this.#logger?.warn("ending the processes of a session failed"));
   }
 
-  /** Ends all agent hosts. Call it when no agent is left. */
+  /** Ends all agent hosts, which kill the agents and processes that are left. */
   close(): void {
     for (const link of this.#links.values()) link.send({ type: "end" });
   }
