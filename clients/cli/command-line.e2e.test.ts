@@ -72,6 +72,12 @@ test("help lists every command, and every option of each", () => {
   expect(helpOfAll("sessions")).not.toContain("chat");
 });
 
+test("without arguments and without a terminal, the command says why it opens nothing", () => {
+  const { status, stderr } = spawnSync(process.execPath, [DIMINUENDO], { encoding: "utf8" });
+  expect(status).toBe(2);
+  expect(stderr).toContain("needs a terminal");
+});
+
 test("the first help fits a screen, and names the first word of every command", () => {
   const lines = overview().split("\n");
   expect(lines.length).toBeLessThanOrEqual(24);

@@ -49,6 +49,7 @@ async function main(args: readonly string[]): Promise<string | null> {
   if (command === undefined) {
     process.exitCode = helpWithout(args);
     if (opens) process.stderr.write("\nThis folder is not in a git repository. Change to one, or run: git init\n");
+    else if (args.length === 0) process.stderr.write("\nOpening a repository needs a terminal. In a script, name a command.\n");
     return null;
   }
   try {
