@@ -56,6 +56,18 @@ test("Changes follows a silent program in a terminal that this browser has not o
   await page.locator(".diff-row", { hasText: "silent" }).waitFor();
 });
 
+test("Changes follows a server that the agent has left running", async () => {
+  const { gateway, work } = await startLanding(undefined, {}, { outlivesGateway: true });
+  const server = `require("http").createServer((_, response) => response.end(fs.writeFileSync("built.txt", "generated"))).listen(0)`;
+  const id = await work(`echo remark >> notes.txt; '${process.execPath}' -e '${server}' > /dev/null 2>&1 &`);
+  const { page } = await openConsole(await useBrowser(), `${gateway.url}/s/${id}/changes`);
+  await page.locator(".diff-row", { hasText: "remark" }).waitFor();
+  const ports = async () => (await (await gateway.request("GET", `/api/v1/sessions/${id}/processes`)).json()).ports ?? [];
+  await expect.poll(ports).toHaveLength(1);
+  await fetch(`http://127.0.0.1:${(await ports())[0]}`);
+  await page.locator(".diff-row", { hasText: "generated" }).waitFor();
+});
+
 test("a held conflict is shown with all of its markers", async () => {
   const { gateway, folder, work, land, until } = await startLanding();
   const id = await work("echo Work > a.txt");
