@@ -31,7 +31,7 @@ test("an automation is created, planned, run, paused and deleted", async () => {
 });
 
 test("the options of a landing require --land", async () => {
-  const options = ["--reviewer", "echo", "--skip-review", "--changes-tests", "tests/", "--max-minutes", "5"];
+  const options = ["--reviewer", "echo", "--no-review", "--changes-tests", "tests/", "--max-minutes", "5"];
   expect(await run("create", "Tidy", "Go", ...options)).toMatchObject({ code: 2, errors: expect.stringContaining("require --land") });
   const contradictory = await run("create", "Tidy", "Go", "--land", "folder", ...options);
   expect(contradictory).toMatchObject({ code: 1, errors: expect.stringContaining("excludes a reviewer") });

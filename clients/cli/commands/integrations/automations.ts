@@ -38,7 +38,7 @@ const POLICY_OPTIONS = {
   git: { value: "ACCESS", about: "read or write (default: write; with --event, read)", choices: ["read", "write"] },
   land: { value: "WAY", about: "land the work of each run, once an agent has reviewed it", choices: ["folder", "remote", "pull-request"] },
   reviewer: { value: "AGENT", about: "with --land: agent that reviews the work (default: the repository's, or the automation's own)" },
-  "skip-review": { about: "with --land: land the work although nobody has read it" },
+  "no-review": { about: "with --land: land the work although nobody has read it" },
   "changes-tests": { value: "PATH", about: "with --land: existing tests that a run may change; repeat it for several", multiple: true },
   "max-minutes": { value: "MINUTES", about: "with --land: time limit for each repair (default: 120)", isCount: true },
   host: { value: "HOST", about: "the only host that the agent reaches, or none; repeat it for several", multiple: true },
@@ -291,12 +291,12 @@ function readPolicy(options: OptionValues<typeof POLICY_OPTIONS>): AutomationPol
   const { permissions, questions, git, host, land, reviewer, "changes-tests": tests, "max-minutes": maxMinutes } = options;
   const terms = {
     ...(reviewer !== undefined && { reviewer }),
-    ...(options["skip-review"] && { skipReview: true }),
+    ...(options["no-review"] && { skipReview: true }),
     ...(tests.length > 0 && { changesTests: [...tests] }),
     ...(maxMinutes !== undefined && { maxMinutes }),
   };
   if (land === undefined && Object.keys(terms).length > 0) {
-    throw new UsageError("--reviewer, --skip-review, --changes-tests and --max-minutes require --land.");
+    throw new UsageError("--reviewer, --no-review, --changes-tests and --max-minutes require --land.");
   }
   return {
     ...(permissions && { permissions }),
