@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Landing, LandingQueue, LandingStep } from "#sdk";
-import { landingDetail, landingPlace, landingSummary, remainingTests } from "./landing.ts";
+import { isBehindHold, landingDetail, landingPlace, landingSummary, remainingTests } from "./landing.ts";
 
 const landing = (fields: Partial<Landing>) => ({ state: "landed", repairs: 0, steps: [], ...fields }) as Landing;
 const steps = (...kinds: LandingStep["kind"][]) => kinds.map((kind) => ({ at: "", kind, text: `<${kind}>` }));
@@ -78,4 +78,19 @@ test("the summary of a job names unread work, the total cost, and the tasks behi
   expect(landingSummary(all.map(landing))).toBe(
     "1 of 6 landed, 1 unread. 1 is held. 2 wait behind a held task. 1 is waiting. 1 is in progress. Total cost: 2 credits.",
   );
+});
+
+test("looking for a hold reads each task once, even if each one is after all earlier ones", () => {
+  const ids = Array.from({ length: 16 }, (_, index) => `task ${index}`);
+  let reads = 0;
+  const all = ids.map((sessionId, index) =>
+    Object.defineProperty(landing({ sessionId, state: "waiting", reason: "other_tasks" }), "after", {
+      get() {
+        reads++;
+        return ids.slice(0, index);
+      },
+    }),
+  );
+  expect(isBehindHold(all.at(-1) as Landing, all)).toBe(false);
+  expect(reads).toBe(ids.length);
 });

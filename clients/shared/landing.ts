@@ -56,12 +56,15 @@ export function latestLandings(landings: readonly Landing[]): Landing[] {
 }
 
 /** Whether a landing waits for a task that is held, directly or through others. Pure. @param all the latest landings that are known */
-export function isBehindHold({ state, reason, after = [], waitsFor }: Landing, all: readonly Landing[]): boolean {
-  if (state !== "waiting" || reason !== "other_tasks") return false;
-  const earlier = all.filter(({ sessionId }) => after.includes(sessionId));
-  return [...earlier, ...all.filter(({ sessionId }) => sessionId === waitsFor)].some(
-    (each) => each.state === "held" || (earlier.includes(each) && isBehindHold(each, all)),
-  );
+export function isBehindHold(landing: Landing, all: readonly Landing[]): boolean {
+  const chain = new Set([landing]);
+  // The loop also visits the landings that it adds, each of them once.
+  for (const { state, reason, after = [], waitsFor } of chain) {
+    if (state !== "waiting" || reason !== "other_tasks") continue;
+    if (all.some((each) => each.state === "held" && [...after, waitsFor].includes(each.sessionId))) return true;
+    for (const each of all) if (after.includes(each.sessionId)) chain.add(each);
+  }
+  return false;
 }
 
 /**
