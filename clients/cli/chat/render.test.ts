@@ -135,6 +135,7 @@ test.each<[string, Fields[], string]>([
     "● edit\n  a.ts:3, b.ts\n",
   ],
   ["a failed tool", [{ type: "tool_error", toolCallId: "c", message: "No\nsuch file" }], "✗ c · failed\n  No\n  such file\n"],
+  ["a tool that a stop has interrupted", [{ type: "tool_error", toolCallId: "c", message: "", interrupted: true }], "■ c · interrupted\n"],
   [
     "the diff of a tool's result",
     [{ type: "tool_result", toolCallId: "c", output: null, content: [{ type: "diff", path: "a.txt", oldText: "1\n", newText: "2\n" }] }],
@@ -301,7 +302,7 @@ test.each<[string, Fields[], string]>([
       { type: "tool_result", toolCallId: "b", output: null },
       { type: "turn_stopped", partialText: "", usage },
     ],
-    "> go  ann\n● Read it\n● write\n✓ write · done\n✗ Read it: interrupted\nStopped. — 1 tokens in, 2 out\n",
+    "> go  ann\n● Read it\n● write\n✓ write · done\n■ Read it: interrupted\nStopped. — 1 tokens in, 2 out\n",
   ],
   [
     "why a turn ended early, and what it cost",

@@ -27,6 +27,8 @@ import { readableTitle, subjectOf } from "../../shared/request-subject.ts";
 import { answerText, backgroundText, failureText, lossText, RETRY_REASONS, withoutFence } from "../../shared/turn-text.ts";
 import { fewLines, harmless, marked, oneLine, type Style } from "../style.ts";
 
+/** Mark of a tool call whose turn has ended first. Such a call has not failed. */
+const INTERRUPTED_MARK = "■";
 const TITLE_LENGTH = 200;
 const SUBAGENT_LENGTH = 30;
 const RESULT_LENGTH = 160;
@@ -280,7 +282,7 @@ export function retryLine({ reason, retryAt, message }: ModelRetry, now: number,
 function unfinished(turn: TurnView | null, style: Style): string[] {
   return (turn?.items ?? []).flatMap((item) =>
     item.type === "tool" && (item.status === "pending" || item.status === "in_progress")
-      ? [`${style("red", "✗")} ${oneLine(titleOf(item), TITLE_LENGTH)}: interrupted`]
+      ? [`${style("yellow", INTERRUPTED_MARK)} ${oneLine(titleOf(item), TITLE_LENGTH)}: interrupted`]
       : [],
   );
 }
@@ -337,8 +339,6 @@ function endLines(event: ToolResult | ToolError, turn: TurnView | null, style: S
   const counts = [added > 0 && `+${added}`, removed > 0 && `−${removed}`].filter(Boolean).join(" ");
   const took = event.type === "tool_result" && (event.durationMs ?? 0) >= 1000 && seconds(event.durationMs ?? 0);
   const facts = [oneLine(result, RESULT_LENGTH), counts, took, tool.allowedByRule && "always allowed"].filter(Boolean);
-  const mark =
-    hasFailed || tool.status === "interrupted" ? style("red", "✗") : tool.inBackground ? style("cyan", "…") : style("green", "✓");
   const isShown = text !== "" && text !== result && (hasFailed || !["read", "search", "plan"].includes(kind));
   // A command reports its failure at the end.
   const lines = hasFailed && kind === "execute" ? harmless(text).split("\n").slice(-RESULT_LINES) : fewLines(text, RESULT_LINES);
@@ -350,10 +350,16 @@ function endLines(event: ToolResult | ToolError, turn: TurnView | null, style: S
   const unseen = diffs.filter(({ path }) => !isBrief || !hasDiff(asked, path));
   const isNamed = (path: string) => isBrief && diffs.length === 1 && title.includes(path);
   return [
-    `${mark} ${oneLine(title, TITLE_LENGTH)}${style("dim", facts.map((fact) => ` · ${fact}`).join(""))}`,
+    `${markOf(tool, hasFailed, style)} ${oneLine(title, TITLE_LENGTH)}${style("dim", facts.map((fact) => ` · ${fact}`).join(""))}`,
     ...(isShown ? lines.map((line) => `  ${line.length > OUTPUT_LENGTH ? oneLine(line, OUTPUT_LENGTH) : line}`) : []),
     ...unseen.flatMap((block) => changeLines(block, style, DIFF_LINES).slice(isNamed(block.path) ? 1 : 0)),
   ];
+}
+
+function markOf({ status, inBackground }: ToolItem, hasFailed: boolean, style: Style): string {
+  if (status === "interrupted") return style("yellow", INTERRUPTED_MARK);
+  if (hasFailed) return style("red", "✗");
+  return inBackground ? style("cyan", "…") : style("green", "✓");
 }
 
 /** Describes everything that a permission allows. Nothing is cut or hidden. */
