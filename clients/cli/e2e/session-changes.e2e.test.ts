@@ -42,5 +42,7 @@ test("the work of an agent is reviewed, committed and merged into a folder", asy
   const [shown, forked] = await Promise.all([run("repositories", "show", join(folder, "below")), run("sessions", "fork", id)]);
   expect(shown.output).toContain(repository);
   expect(forked.output.trim()).not.toBe(id);
-  expect((await run("sessions", "show", forked.output.trim())).output).toMatch(/Branch +diminuendo\/.*Write a greeting/s);
+  const { output: fork } = await run("sessions", "show", forked.output.trim());
+  expect(fork).toMatch(/Branch +diminuendo\/.*Write a greeting/s);
+  expect(fork).toContain("Fork of ");
 });

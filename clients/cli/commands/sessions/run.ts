@@ -1,12 +1,13 @@
 import type { NewSession } from "#sdk";
 import { sessionChoice } from "../../../shared/sandbox-notes.ts";
+import { branchHintOf } from "../../../shared/session-names.ts";
 import type { Options } from "../../arguments.ts";
 import { command } from "../../command.ts";
 import { UsageError } from "../../errors.ts";
 import { ATTACH_OPTION, uploadAttachments } from "../../local-file.ts";
 import { noteMissingSandbox, readSettings } from "../../options/agent-settings.ts";
 import { NEW_SESSION_OPTIONS, newSession } from "../../options/new-session.ts";
-import { type SourceValues, withCurrentSource } from "../../options/repository-options.ts";
+import { withCurrentSource } from "../../options/repository-options.ts";
 import { DETACH_OPTION } from "../../options/shared-options.ts";
 import { CONTINUE_OPTION, latestSession, sessionOptionOf, shortId } from "../../session-reference.ts";
 import { harmless } from "../../style.ts";
@@ -73,7 +74,8 @@ export const COMMANDS = [
       const sessionId = options.continue ? await latestSession(rest) : options.session;
       const describeSession = async (): Promise<NewSession> => {
         const values = await withCurrentSource(rest, options);
-        return { ...(await newSession(rest, values)), ...branchHintOf(given === "" || given === "-" ? text : given, values) };
+        const needsHint = values.name === undefined && (values.source ?? values.repository) !== undefined;
+        return { ...(await newSession(rest, values)), ...(needsHint && branchHintOf(given === "" || given === "-" ? text : given)) };
       };
       if (options.land) {
         if (file !== undefined) throw new UsageError("The piped input does not fit into the prompt, and a task has no attachments.");
@@ -119,10 +121,4 @@ function checkLandOptions(options: Readonly<Record<string, unknown>>): void {
   if (name === undefined) return;
   const reason = WITHOUT_LAND[name as keyof typeof WITHOUT_LAND];
   throw new UsageError(options.land ? `--${name} does not apply with --land. ${reason}` : `--${name} requires --land.`);
-}
-
-/** Names the branch of a session without a name after the first words of its prompt. Pure. */
-function branchHintOf(prompt: string, { name, source, repository }: SourceValues & { name?: string | undefined }): { branchHint?: string } {
-  const words = prompt.match(/[\p{L}\p{M}\p{N}]{1,30}/gu)?.slice(0, 5);
-  return name !== undefined || (source ?? repository) === undefined || words === undefined ? {} : { branchHint: words.join(" ") };
 }

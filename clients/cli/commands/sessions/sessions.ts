@@ -4,6 +4,7 @@ import { columns } from "../../../../packages/strings/columns.ts";
 import { collect } from "../../../shared/collect.ts";
 import { moneyText } from "../../../shared/cost-text.ts";
 import { localMinute } from "../../../shared/local-time.ts";
+import { forkName } from "../../../shared/session-names.ts";
 import { lossText, missingFoldersText } from "../../../shared/turn-text.ts";
 import { command } from "../../command.ts";
 import { isConfirmed } from "../../confirmation.ts";
@@ -25,7 +26,6 @@ import { harmless, oneLine } from "../../style.ts";
 const DEFAULT_LIMIT = 20;
 const SHOWN_MESSAGES = 10;
 const NAME_LENGTH = 80;
-
 const PATH_LENGTH = 200;
 
 export const COMMANDS = [
@@ -70,14 +70,14 @@ export const COMMANDS = [
     example: "diminuendo sessions fork $ID",
     arguments: [SESSION],
     options: {
-      name: { value: "NAME", about: "name of the new session" },
+      name: { value: "NAME", about: "name of the new session (default: Fork of NAME)" },
       seq: { value: "NUMBER", about: "last event to copy, as in sessions export --json (default: the newest)" },
       ...SOURCE_OPTIONS,
     },
     async run({ args: [sessionId], options: { name, seq, source, uncommitted }, rest }) {
       if (seq !== undefined && !/^\d+$/.test(seq)) throw new UsageError("--seq must be a whole number.");
       const body = {
-        ...(name !== undefined && { name }),
+        name: name ?? forkName((await rest.sessions.read({ sessionId })).body.name),
         ...(seq !== undefined && { seq: Number(seq) }),
         ...(await readSource(rest, { source, uncommitted })),
       };

@@ -2,6 +2,7 @@ import type { JSX } from "preact";
 import { useId, useState } from "preact/hooks";
 import type { Session, SummaryDraft } from "#sdk";
 import { SCALARS } from "../../../../generated/gateway/scalars.ts";
+import { forkName } from "../../../shared/session-names.ts";
 import { SandboxNote } from "../composer/sandbox-note.tsx";
 import { SettingFields, settingsIn } from "../composer/setting-fields.tsx";
 import { useCurrentLimits } from "../gateway/agents.ts";
@@ -88,7 +89,7 @@ export function ForkDialog({ session, seq, onClose }: ContinueProps & { readonly
   const [agentType, setAgentType] = useState(session.agentType);
   const fork = async (fields: Readonly<Record<string, string>>) => {
     const settings = settingsIn(fields);
-    const name = [...`Fork of ${session.name}`].slice(0, SCALARS.SessionName.maxLength).join("");
+    const name = forkName(session.name);
     const { body } = await rest.sessions.fork({
       sessionId,
       body: { seq, name, ...(settings && { settings }), ...(agentType === session.agentType ? {} : { agentType }) },

@@ -1,5 +1,6 @@
 import { computed, signal } from "@preact/signals";
 import type { NewSession, Repository } from "#sdk";
+import { branchHintOf } from "../../../shared/session-names.ts";
 import { connected } from "../gateway/reconnection.ts";
 import { chosenRepository } from "../gateway/repositories.ts";
 import { rest } from "../gateway/rest.ts";
@@ -9,8 +10,6 @@ import { PAGE } from "../ui/use-lists.ts";
 const KEY = "console.source";
 /** Parameter of the start page that names a repository. The command `diminuendo` opens such an address. */
 const PARAMETER = "repository";
-/** Number of words of a task that name its branch. */
-const BRANCH_WORDS = 5;
 
 interface Choice {
   /** Null for a task without a registered repository. */
@@ -88,9 +87,7 @@ export function reloadOffered(): Promise<void> {
  */
 export async function sourceOfTask(prompt: string): Promise<Pick<NewSession, "repository" | "source" | "branchHint"> | undefined> {
   takeFromAddress();
-  // A name in place of the hint would keep the agent from giving the session a title.
-  const words = prompt.match(/[\p{L}\p{M}\p{N}]{1,30}/gu)?.slice(0, BRANCH_WORDS);
-  const hint = words && { branchHint: words.join(" ") };
+  const hint = branchHintOf(prompt);
   if (chosenRepository.value !== null) return { repository: chosenRepository.value, ...hint };
   if (choice.value.repositoryId === null) return undefined;
   await (offered.value === null ? reloadOffered() : loading);
