@@ -8,8 +8,6 @@ import { Choice } from "../ui/fields.tsx";
 import { Field, Form, Problem } from "../ui/form.tsx";
 import { requested } from "../ui/requested.ts";
 
-const POLL_MS = 1000;
-
 export interface SignInDialogProps {
   readonly agent: Pick<Agent, "agentType" | "title">;
   /** Whether the sign-in is that of a member instead of an operator. */
@@ -77,27 +75,25 @@ function useSignIn(
   const [signIn, setSignIn] = useState<AgentSignIn | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
   useEffect(() => {
-    let isShown = true;
+    const shown = new AbortController();
+    const { signal } = shown;
     const follow = async () => {
-      let { body } = await requested(() => signIns.start({ body: { agentType, ...(methodId === undefined ? {} : { methodId }) } }));
-      while (isShown) {
-        setSignIn(body);
-        if (body.status !== "starting" && body.status !== "waiting") return;
-        await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-        ({ body } = await signIns.read({ signInId: body.id }));
+      const { body } = await requested(() => signIns.start({ body: { agentType, ...(methodId === undefined ? {} : { methodId }) } }));
+      const key = { signInId: body.id };
+      try {
+        setSignIn((await signIns.wait(key, { signal, untilFinal: true, onUpdate: setSignIn })).body);
+      } finally {
+        if (signal.aborted) await signIns.cancel(key);
       }
-      await signIns.cancel({ signInId: body.id });
     };
     setSignIn(null);
     setProblem(null);
     follow().catch((error: Error) => {
-      if (!isShown) return;
+      if (signal.aborted) return;
       setSignIn(null);
       setProblem(error.message);
     });
-    return () => {
-      isShown = false;
-    };
+    return () => shown.abort();
   }, [agentType, methodId]);
   return { signIn, problem };
 }
