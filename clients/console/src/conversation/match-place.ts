@@ -24,7 +24,7 @@ const MAX_PLACES = 2000;
 export function findPlace(text: string, { words, context }: Sought): MatchPlace | null {
   const [patterns, others] = [words.map(patternOf), context.map(patternOf)];
   let best: { start: number; near: string; score: number; isSure: boolean } | undefined;
-  for (const { index } of patterns.flatMap((pattern) => text.matchAll(pattern).take(MAX_PLACES).toArray())) {
+  for (const { index } of patterns.flatMap((pattern) => [...text.matchAll(pattern)].slice(0, MAX_PLACES))) {
     const start = Math.max(0, index - REACH);
     const near = text.slice(start, index + REACH);
     const [found, beside] = [patterns, others].map((all) => all.filter((pattern) => near.search(pattern) >= 0).length) as [number, number];
