@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, opendir, readFile, rm, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { dirname, join, normalize, relative } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -35,7 +35,8 @@ for (const path of [...emitted].filter((path) => path.endsWith(".d.ts"))) {
 }
 await emit("commonjs/package.json", '{ "type": "commonjs" }\n');
 
-for (const entry of await readdir(DIST, { recursive: true, withFileTypes: true })) {
+// A recursive `readdir` would enter symlinks, and delete files outside of the folder.
+for (const entry of await Array.fromAsync(await opendir(DIST, { recursive: true }))) {
   const path = join(entry.parentPath, entry.name);
   if (entry.isFile() && !emitted.has(path)) await rm(path);
 }

@@ -1,4 +1,4 @@
-import { readdir } from "node:fs/promises";
+import { opendir } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { readText } from "../../packages/text-files/decode-text.ts";
@@ -11,9 +11,9 @@ const TRACE_EXTENSION = ".ndjson";
 /** Folder of the traces. */
 export const TRACES = fileURLToPath(new URL("../traces/", import.meta.url));
 
-/** Reads all traces below a folder, sorted by name. @throws TraceError */
+/** Reads all traces below a folder, sorted by name. Skips symlinks. @throws TraceError */
 export async function loadTraces(folder = TRACES): Promise<Trace[]> {
-  const entries = await readdir(folder, { recursive: true, withFileTypes: true });
+  const entries = await Array.fromAsync(await opendir(folder, { recursive: true }));
   const paths = entries
     .filter((entry) => entry.isFile() && entry.name.endsWith(TRACE_EXTENSION))
     .map((entry) => join(entry.parentPath, entry.name))

@@ -118,7 +118,7 @@ async function combine(
     platform: "node",
     // Its default build is UMD, whose imports a bundler cannot follow.
     resolve: { alias: { "jsonc-parser": "jsonc-parser/lib/esm/main.js" } },
-    // The oldest Node.js on which the package runs. It lacks `using`, for example.
+    // The oldest Node.js on which the package runs.
     transform: { target: "node26" },
     external: (name, importer = "") =>
       [...EXTERNAL, ...UNUSED].includes(name) ||

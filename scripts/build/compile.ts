@@ -1,8 +1,9 @@
 import { execFile } from "node:child_process";
-import { cp, readdir, readFile, writeFile } from "node:fs/promises";
+import { cp, readFile, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { basename, dirname, extname, join } from "node:path";
 import { promisify } from "node:util";
+import { entriesBelow } from "../../server/core/util/files.ts";
 import { ROOT } from "./bundles.ts";
 
 const TSC = join(dirname(createRequire(import.meta.url).resolve("typescript/package.json")), "bin/tsc");
@@ -34,7 +35,7 @@ export async function copyInto(output: string, path: string, isIncluded: (path: 
 
 /** Replaces the paths of TypeScript files in strings by those of the compiled files. */
 export async function nameCompiledFiles(output: string): Promise<void> {
-  const entries = await readdir(output, { recursive: true, withFileTypes: true });
+  const entries = await entriesBelow(output);
   const paths = entries.filter(({ name }) => name.endsWith(".js")).map((entry) => join(entry.parentPath, entry.name));
   // One at a time, because the build has thousands of files, and many systems let a process open only 1,024.
   for (const path of paths) {

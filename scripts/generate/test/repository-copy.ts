@@ -1,8 +1,9 @@
 import { cpSync, globSync } from "node:fs";
-import { mkdtemp, readdir, rm, symlink } from "node:fs/promises";
+import { mkdtemp, rm, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
+import { entriesBelow } from "../../../server/core/util/files.ts";
 import { type Outcome, run } from "../../../spec/protocol/test/run.ts";
 import { MIGRATION_FILES } from "../lists.ts";
 import { GENERATED_FOLDERS } from "../output.ts";
@@ -67,7 +68,7 @@ export class RepositoryCopy implements AsyncDisposable {
 export async function generatedFiles(root: string): Promise<string[]> {
   const found = await Promise.all(
     GENERATED_FOLDERS.map(async (folder) => {
-      const entries = await readdir(join(root, folder), { recursive: true, withFileTypes: true });
+      const entries = await entriesBelow(join(root, folder));
       return entries
         .filter((entry) => entry.isFile() && !entry.parentPath.endsWith("__pycache__"))
         .map((entry) => relative(root, join(entry.parentPath, entry.name)));
