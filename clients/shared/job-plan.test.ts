@@ -51,7 +51,7 @@ test("tasks inherit from the planning session, except for its plan mode, and hav
   const terms = await planTerms(gateway({ visibility: "private", changes: { files: 1 } }).rest, "s", PLAN);
   expect(terms).toMatchObject({
     landing: { maxCost: "50", way: "folder" },
-    maxTotal: "150",
+    rows: expect.arrayContaining([{ label: "Cost", value: "At most 150 credits in total." }]),
     warnings: [expect.stringContaining("not see")],
   });
   const source = { repositoryId: "r", ref: "main" };
@@ -83,6 +83,7 @@ test("a repeated start adds only the missing tasks, and one after a stop is a ne
   const { job } = await start();
   expect((await start()).job).toBe(job);
   expect(landings.map(({ sessionId, after }) => `${sessionId}: ${after}`)).toEqual(["a0: ", "b2: a0", "c3: a0,b2"]);
-  expect(await stopJob(rest, job)).toHaveLength(3);
+  await stopJob(rest, job);
+  expect(landings.map(({ state }) => state)).toEqual(["stopped", "stopped", "stopped"]);
   expect((await start()).job).not.toBe(job);
 });

@@ -67,18 +67,13 @@ export async function startPlan(rest: RestClient, plan: TaskPlan, terms: PlanTer
   return { job, landings: [...started.values()] };
 }
 
-/** Stops the open landings of a job, successors first, so that none of them starts or is held meanwhile. Returns them, oldest first. */
-export async function stopJob(rest: RestClient, job: string): Promise<Landing[]> {
-  const stopped: Landing[] = [];
+/** Stops the open landings of a job, successors first, so that none of them starts or is held meanwhile. */
+export async function stopJob(rest: RestClient, job: string): Promise<void> {
   const failures: unknown[] = [];
   for (const { sessionId, id: landingId } of (await jobLandings(rest, job)).filter(isOpenLanding).reverse()) {
-    await rest.landings.stop({ sessionId, landingId }).then(
-      ({ body }) => stopped.unshift(body),
-      (error) => failures.push(error),
-    );
+    await rest.landings.stop({ sessionId, landingId }).catch((error) => failures.push(error));
   }
   if (failures.length > 0) throw failures[0];
-  return stopped;
 }
 
 /** Derives the name of a job from its plan, so that a repeated start finds it. A job that has ended or was stopped keeps its name. */

@@ -23,8 +23,6 @@ export interface PlanTerms {
   readonly sessions: readonly NewSession[];
   /** The choices, with the default cost limit. */
   readonly landing: TaskChoices;
-  /** Highest cost of all tasks in credits. Absent without a cost limit. */
-  readonly maxTotal?: string;
   /** The terms for people. */
   readonly rows: readonly { readonly label: string; readonly value: string }[];
   readonly warnings: readonly string[];
@@ -82,7 +80,6 @@ export async function planTerms(rest: RestClient, sessionId: string, plan: TaskP
   });
   const involved = tasks.flatMap(({ author, reviewer }) => [author, ...reviewer]);
   const maxCost = costLimit(involved, choices.maxCost);
-  const maxTotal = maxCost === undefined ? undefined : multiplied(maxCost, tasks.length);
   const listed = (names: string[]) => [...new Set(names)].join(", ");
   const landing = { ...choices, ...(maxCost !== undefined && { maxCost }) };
   // The ways of another repository are known only once it has a session.
@@ -100,16 +97,15 @@ export async function planTerms(rest: RestClient, sessionId: string, plan: TaskP
     Permissions: PERMISSIONS[choices.permissions ?? "routine"],
     Limits: limitsText(landing),
     Cost:
-      maxTotal === undefined
+      maxCost === undefined
         ? `No limit, because ${listed(involved.filter((agent) => !isPriced(agent)).map(({ title }) => title))} has no price. Only repairs and time are limited.`
-        : `At most ${creditText(maxTotal)} in total.`,
+        : `At most ${creditText(multiplied(maxCost, tasks.length))} in total.`,
   };
   const hasUnlanded = source.includeUncommitted || ((changes?.files ?? 0) > 0 && session.landing?.state !== "landed");
   return {
     sessionId,
     sessions: tasks.map(({ request }) => request),
     landing: { ...landing, ...(way !== undefined && { way }) },
-    ...(maxTotal !== undefined && { maxTotal }),
     rows: Object.entries(rows).map(([label, value]) => ({ label, value })),
     warnings: hasUnlanded ? [`This session has changes that are not in ${base}. The tasks will not see them.`] : [],
   };

@@ -94,7 +94,7 @@ function JobSection({ job, tasks }: { job: string; tasks: readonly Landing[] }):
           title={`Stop ${counted(open.length, "task")}?`}
           action="Stop all"
           isDangerous
-          onConfirm={async () => void (await stopJob(rest, job))}
+          onConfirm={() => stopJob(rest, job)}
           onClose={() => setStopping(false)}
         >
           <p>

@@ -90,14 +90,8 @@ export function GitChanges({ session, view, route, isPaneOpen, withoutGit }: Git
   const failure = problem !== null && <Failure message={problem} onRetry={retry} />;
   if (scope === "branch" && code === "INVALID_STATE") return withoutGit(failure);
   const choose = (chosen: string) => {
-    const isTurn =
-      chosen !== "branch" &&
-      chosen !== "push" &&
-      chosen !== "uncommitted" &&
-      chosen !== "since" &&
-      chosen !== "approval" &&
-      chosen !== "unread";
-    if (!isTurn) setWanted(chosen);
+    const isTurn = chosen.startsWith("turn ");
+    if (!isTurn) setWanted(chosen as typeof wanted);
     open(isTurn ? { page: "changes", sessionId, turnId: chosen.slice("turn ".length) } : { page: "changes", sessionId }, true);
   };
   const base = session.pullRequest?.state === "open" ? session.pullRequest.base : session.source?.ref;

@@ -13,7 +13,6 @@ import type { Answer, RequestOptions, RestCaller, RestPages, Route, WaitOptions,
 import { RestError } from "./rest-errors.ts";
 import { askedDelay, firstAnswer, isBeingHandled, mayRetry, type RetryPolicy } from "./retries.ts";
 import { endsWait, waitForWork } from "./wait-for-work.ts";
-
 import { MIN_WAIT_MS, PREFER, preferredWaitMs, waitPreference } from "./waiting.ts";
 import { WaitingCall } from "./waiting-call.ts";
 
