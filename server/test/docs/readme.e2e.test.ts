@@ -33,7 +33,13 @@ test("the index lists every page of the manual", async () => {
   expect(pages.filter((path) => !index.text.includes(`](${path})`))).toEqual(["README.md"]);
 });
 
-test("the README links to the measured figures, and repeats none", () => {
-  expect(README.text).toContain("](docs/reference/benchmarks.md)");
-  expect(README.text).not.toMatch(/\d (×|ms\b|MiB)/);
+test("the figures of the README are those of the benchmark", async () => {
+  const figuresOf = (text: string) => text.match(/[\d,.]+ (ms\b|MiB)/g) ?? [];
+  const measured = (await Page.read("docs/reference/benchmarks.md")).text.split("\n").map(figuresOf);
+  const rows = README.text
+    .split("\n")
+    .map(figuresOf)
+    .filter(({ length }) => length > 0);
+  expect(rows).not.toEqual([]);
+  for (const row of rows) expect(measured).toContainEqual(row);
 });
