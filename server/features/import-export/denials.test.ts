@@ -103,8 +103,10 @@ test.each([
   const tenant = await AccessTenant.open();
   const { complete } = LoggedSessions.prototype;
   let limited: Promise<unknown> | undefined;
-  // Each batch gets here after its check.
+  let admitted = 0;
+  // Each batch gets here after its check. Its size depends on the time that its thread has needed.
   vi.spyOn(LoggedSessions.prototype, "complete").mockImplementation(async function (this: LoggedSessions, sessions) {
+    admitted += sessions.length;
     limited ??= tenant.limitBob("session:create");
     await limited;
     return complete.call(this, sessions);
@@ -112,6 +114,7 @@ test.each([
   const bob = new TransferClient(tenant.gateway, "acme~bob");
   const { id } = await bob.call("POST", "imports", { fileId: await bob.upload(await archiveOf(await tenantOf(count))) });
   expect(await bob.ended<Import>(`imports/${id}`)).toMatchObject({ state: "failed", error: expect.stringContaining("session:create") });
-  expect((await bob.sessions()).length).toBeLessThan(Math.max(2, count));
+  expect(admitted).toBeLessThan(Math.max(2, count));
+  expect(await bob.sessions()).toHaveLength(admitted);
   expect(await bob.items("projects")).toEqual([]);
 });
