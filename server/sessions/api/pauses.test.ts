@@ -89,6 +89,19 @@ test("other sessions of the sign-in wait until one succeeds; those of other sign
   expect((await complete(2)).at(-1)).toBe("Sibling");
 });
 
+test("a turn that began before the limit was reached does not lift it by succeeding", async () => {
+  const { agents, clock, open, reach, read, resetsAt } = await start();
+  const [early, limited, sibling] = [await open(), await open(), await open()];
+  const { turnId = "" } = await early.run("Early");
+  const running = await agents.next();
+  clock.aheadMs = 1000;
+  await reach(limited);
+  running.succeed();
+  expect(await early.client.turnEnd(turnId)).toMatchObject({ type: "turn_complete" });
+  expect((await read<Agent>("/agents/scripted")).limits).toMatchObject([{ usedPercent: 100 }]);
+  expect(await sibling.run("Sibling")).toMatchObject({ queued: true, pause: { resumesAt: resetsAt } });
+});
+
 test("a personal limit is only that member's, and ends with a new key", async () => {
   const { open, reach, call, read } = await start();
   const shared = await open(BOB);

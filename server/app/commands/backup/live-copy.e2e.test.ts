@@ -3,27 +3,9 @@ import { mkdir, rm, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { Layout } from "../../../core/storage/data-folder/layout.ts";
-import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
-import { startTestGateway, type TestGateway } from "../../../test/fixtures/test-gateway.ts";
-import { writeArchive } from "./archive-writer.ts";
+import { startTestGateway } from "../../../test/fixtures/test-gateway.ts";
 import { withDatabase } from "./database-copies.ts";
-import { LiveCopy } from "./live-copy.ts";
-import { backupOf, NEVER, newArchive, restored } from "./testing/backup-commands.ts";
-
-/** Makes a backup, and runs a step when it has reached a path. */
-async function backupWith({ dataDir }: TestGateway, steps: Record<string, () => Promise<unknown>>) {
-  const options = { includesKeys: false, keyVariable: "", without: [], bucket: null, signal: NEVER };
-  const copy = new LiveCopy({ ...options, layout: new Layout(dataDir), scratch: await temporaryFolder() });
-  async function* items() {
-    for await (const item of copy.items()) {
-      await steps[item.path]?.();
-      yield item;
-    }
-  }
-  const file = await newArchive();
-  await writeArchive(file, items(), () => copy.manifest(), NEVER);
-  return { file, copy };
-}
+import { backupOf, backupWith, restored } from "./testing/backup-commands.ts";
 
 test("turns that end between the copies of the registry and of their session are counted and recorded once", async () => {
   const gateway = await startTestGateway();

@@ -1,8 +1,11 @@
 import { type ChildProcess, execFile } from "node:child_process";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { Layout } from "../../../../core/storage/data-folder/layout.ts";
 import { temporaryFolder } from "../../../../test/fixtures/temporary-folder.ts";
+import { writeArchive } from "../archive-writer.ts";
 import { type BackUpOptions, backUp, type WrittenBackup } from "../back-up.ts";
+import { LiveCopy } from "../live-copy.ts";
 import { type Restored, restore } from "../restore.ts";
 
 const DIMINUENDO = fileURLToPath(new URL("../../../../../clients/cli/diminuendo.js", import.meta.url));
@@ -47,4 +50,19 @@ export async function backupOf(dataDir: string, options: Partial<BackUpOptions> 
 export async function restored(file: string, into?: string): Promise<Restored & { dataDir: string }> {
   const dataDir = into ?? join(await temporaryFolder(), "data");
   return { dataDir, ...(await restore({ dataDir, file, replaces: into !== undefined, signal: NEVER })) };
+}
+
+/** Makes a backup, and runs a step when it has reached a path. */
+export async function backupWith({ dataDir }: { readonly dataDir: string }, steps: Record<string, () => Promise<unknown>>) {
+  const options = { includesKeys: false, keyVariable: "", without: [], bucket: null, signal: NEVER };
+  const copy = new LiveCopy({ ...options, layout: new Layout(dataDir), scratch: await temporaryFolder() });
+  async function* items() {
+    for await (const item of copy.items()) {
+      await steps[item.path]?.();
+      yield item;
+    }
+  }
+  const file = await newArchive();
+  await writeArchive(file, items(), () => copy.manifest(), NEVER);
+  return { file, copy };
 }
