@@ -5,18 +5,9 @@ import { testWith } from "../../../scripts/test/needs.ts";
 import { createRepository, GitServer, registerRepository } from "../../test/fixtures/git-repository.ts";
 import { startClones } from "../clones/testing/test-clones.ts";
 import { sh, startReview } from "../deliveries/testing/test-review.ts";
-import { commit, deliver, RULE } from "./testing/test-filters.ts";
-
-const BASE64 = "git config filter.crypt.clean base64; git config filter.crypt.smudge 'base64 -d'";
+import { BASE64, commit, deliver, filteredFolder, RULE } from "./testing/test-filters.ts";
 
 afterEach(() => void vi.unstubAllEnvs());
-
-/** Returns a folder with the file `secrets/a`, which has gone through a filter. */
-async function filteredFolder(setUp = BASE64): Promise<string> {
-  const folder = await createRepository(RULE);
-  await sh(folder, `${setUp}\nmkdir secrets; echo one > secrets/a; git add -A; git commit -qm Secret`);
-  return folder;
-}
 
 test("a session reads, commits, applies and discards filtered files as the user's git does, also in a fork", async () => {
   const folder = await filteredFolder();
@@ -36,20 +27,6 @@ test("a session reads, commits, applies and discards filtered files as the user'
   const { from, to } = await changes();
   expect((await call("POST", "/discards", { from, to, path: "secrets/a" })).detail).toBeUndefined();
   expect(await work("cat secrets/a")).toBe("one");
-});
-
-test.each([
-  ["turns the filter off", "echo plain > secrets/b; git -c filter.crypt.clean=cat add secrets/b; git commit -qm B"],
-  ["overrides the rule", "echo '* -filter' > .git/info/attributes; echo plain > secrets/b; git add secrets/b; git commit -qm B"],
-  ["deletes the rule", "git rm -q .gitattributes; echo plain > secrets/b; git add secrets/b; git commit -qm B"],
-  [
-    "repairs it later",
-    "echo plain > secrets/b; git -c filter.crypt.clean=cat add secrets/b; git commit -qm B; git rm -qf secrets/b; git commit -qm C",
-  ],
-])("a commit of an agent that %s stays in the session", async (_name, script) => {
-  const review = await startReview(await filteredFolder());
-  await review.work(script);
-  expect((await deliver(review)).detail).toContain("The git filter crypt was not applied to secrets/b.");
 });
 
 test("earlier versions pass if the filter has produced them, also with a random salt", async () => {

@@ -7,10 +7,12 @@ import { expect, onTestFinished, test } from "vitest";
 import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { backupOf, restored } from "../../../app/commands/backup/testing/backup-commands.ts";
 import { type BucketConfig, readObjects } from "../../../core/config/objects.ts";
+import { stub } from "../../../core/request/testing/access-checks.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import { temporaryFolder } from "../../../test/fixtures/temporary-folder.ts";
 import { hashOf } from "../testing/files-gateway.ts";
 import { openUploads } from "../testing/store-suite.ts";
+import { BucketOwner } from "./bucket-owner.ts";
 
 const DAY = 24 * 60 * 60 * 1000;
 
@@ -125,4 +127,19 @@ test("a folder that is restored in place still owns its bucket", async () => {
   await live.close();
   await purge(await restore(live.storage.layout.root), shared);
   expect(inBucket()).toEqual(["later"]);
+});
+
+test("folders that mark a prefix at the same moment do not both own it, and leave it free for the next attempt", async () => {
+  const marked = new Set<string>();
+  const marks = {
+    list: () => [...marked].map((hash) => ({ hash, storedAt: 0 })),
+    put: async (_tenantId: string, id: string) => marked.add(id),
+    remove: async (_tenantId: string, id: string) => marked.delete(id),
+  };
+  const claim = (id: string) => {
+    const identify = async () => ({ id, suspectsOwner: false });
+    return new BucketOwner(stub({ marks, identify, now: () => 0, logger: { warn: () => undefined } })).isOwner();
+  };
+  expect(await Promise.all([claim("one"), claim("other")])).toEqual([false, false]);
+  expect([await claim("other"), await claim("one")]).toEqual([true, false]);
 });
