@@ -51,3 +51,12 @@ test.each<[Partial<StoredSession>[], boolean]>([
 ])("the policy of an automation covers %j: %s", (sessions, isCovered) => {
   expect(isOfAutomation(groupOf(...sessions), { id: "a", createdBy: "ada" })).toBe(isCovered);
 });
+
+test.each([
+  ["waiting", true],
+  ["held", true],
+  ["stopped", false],
+  ["landed", false],
+] as const)("a session whose landing is %s is needed: %s", (state, isNeeded) => {
+  expect(groupOf({ landing: { id: "l", state, round: 0, maxRounds: 3 } }, REVIEWER).isNeeded).toBe(isNeeded);
+});

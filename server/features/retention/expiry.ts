@@ -3,6 +3,7 @@ import { type Readers, readersOf } from "../../core/request/session-access.ts";
 import { DAY_MS } from "../../core/util/durations.ts";
 import { isRecord } from "../../core/util/objects.ts";
 import { isReviewer } from "../../sessions/session-kinds.ts";
+import { isFinalLandingState } from "../../sessions/session-record.ts";
 import type { StoredSession } from "../../sessions/session-store.ts";
 import type { StoredAutomation } from "../automations/automation.ts";
 
@@ -13,7 +14,7 @@ export interface Candidate extends Pick<StoredSession, "id" | "name" | "archived
   readonly readers: Readers;
   /** Time of its last update or its import, in Unix milliseconds. */
   readonly lastUsedAt: number;
-  /** Whether an agent, a queued turn, a copy or an automation needs it. */
+  /** Whether an agent, a queued turn, a landing, a copy or an automation needs it. */
   readonly isNeeded: boolean;
   /** Whether somebody has changed it, other than by archiving it. */
   readonly isChanged: boolean;
@@ -40,15 +41,16 @@ export interface Expiry {
 
 /** @param ofAutomations IDs of the sessions that automations need */
 export function toCandidate(session: StoredSession, ofAutomations: ReadonlySet<string>): Candidate {
-  const { id, name, archived, updatedAt, importedAt, createdBy, attemptOf, status, metadata } = session;
+  const { id, name, archived, updatedAt, importedAt, createdBy, attemptOf, status, metadata, landing } = session;
   // The metadata outlasts the row of the run. Forks and imports copy it.
   const { automationId, runId } = session.copiedSeq === 0 && isRecord(metadata["automation"]) ? metadata["automation"] : {};
   const isLive = (status !== "inactive" && status !== "error") || session.queuedTurns > 0;
+  const isLanding = landing !== null && !isFinalLandingState(landing.state);
   return {
     ...{ id, name, archived, createdBy, attemptOf },
     lastUsedAt: Math.max(updatedAt, importedAt ?? 0),
     readers: readersOf(session),
-    isNeeded: isLive || session.isCopying || (!archived && ofAutomations.has(id)),
+    isNeeded: isLive || isLanding || session.isCopying || (!archived && ofAutomations.has(id)),
     isChanged: session.version > (archived ? 2 : 1),
     isReviewer: isReviewer(session),
     run: typeof automationId === "string" && typeof runId === "string" ? { automationId, runId } : null,
