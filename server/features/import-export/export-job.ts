@@ -13,7 +13,7 @@ import { isLostContent } from "../../files/uploads/objects/objects.ts";
 import { projectFolder } from "../../files/workspace/project-folder.ts";
 import { readServerNames } from "../../sessions/mcp/mcp-server-store.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
-import { completeSessions, hiddenSessionIds, readSessions } from "../../sessions/session-store.ts";
+import { completeSessions, hiddenSessionIds, readLandingSessions, readSessions } from "../../sessions/session-store.ts";
 import { AgentStore } from "../tenant-agents/agent-store.ts";
 import type { ArchiveExport } from "./archive/archive-export.ts";
 import { sessionEntries } from "./archive/archive-format.ts";
@@ -57,6 +57,7 @@ export async function runExport(input: ExportInput, run: TransferRun): Promise<S
       await warnOfAgents(context);
     }
     await warnOfMcpServers(context);
+    await warnOfLandings(context);
     return call("finish");
   });
   signal.throwIfAborted();
@@ -87,6 +88,14 @@ async function warnOfMcpServers({ storage, tenantId, tally, what, sessionIds }: 
     if (sessionId === null ? what !== "tenant" : !exported.has(sessionId)) continue;
     tally.warn({ entry: `${owner}/` }, `MCP servers are not exported. Set them again after an import: ${names}.`);
   }
+}
+
+/** Names the open landings, which the archive lacks, because an import must not approve work. */
+async function warnOfLandings({ storage, tenantId, tally, sessionIds }: ExportContext): Promise<void> {
+  const exported = new Set(sessionIds);
+  const message = "Its open landing is not exported, nor is the prompt of a task that has not started. Approve it again after an import.";
+  for (const { id } of await readLandingSessions(storage, tenantId))
+    if (exported.has(id)) tally.warn({ entry: sessionEntries(id).folder }, message);
 }
 
 /** Makes room for one more archive of the caller. Archives do not count against the quota, so their number is limited. */
