@@ -7,7 +7,7 @@ import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 // @reads events: only the log shows who has changed the files since a repair.
 const EVENTS = `
   SELECT json_remove(json, '$.text') AS json FROM events WHERE type IN ('turn_started', 'checkpoint.created', 'session_rewound', 'file_saved',
-    'changes.discarded', 'changes.restored', 'commit.delivered', 'landing.updated') ORDER BY seq`;
+    'changes.discarded', 'changes.restored', 'commit.delivered', 'landing.updated') AND json ->> '$.withdrawn' IS NULL ORDER BY seq`;
 
 type State = Pick<CheckpointCreated, "tree" | "head" | "branch" | "moment">;
 

@@ -54,6 +54,8 @@ export class SessionProjection {
     if (failure !== undefined) record.failure = failure;
     switch (event.type) {
       case "turn_started":
+        if (!event.withdrawn) this.#onIntervention(event);
+        break;
       case "steered":
       case "session_rewound":
         this.#onIntervention(event);
