@@ -1,4 +1,5 @@
 /* Runs the turn of a task or of a repair, within the permissions and limits of its landing. */
+import type { SessionPause } from "../../../../generated/gateway/types.ts";
 import { withoutFileMentions } from "../../../agents/runtime/file-mentions.ts";
 import { BY_GATEWAY } from "../../../core/storage/journal-entry.ts";
 import { hasMetFullDisk } from "../../../core/util/full-disk.ts";
@@ -7,6 +8,7 @@ import { costOf } from "../../../sessions/api/background/turn-outcome.ts";
 import { upToDateQuery } from "../../../sessions/history/history.ts";
 import { readLastMessage } from "../../../sessions/history/turn-report.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
+import type { SessionState } from "../../../sessions/state/session-state.ts";
 import { abbreviatedPaths } from "../../git-commands.ts";
 import { costLimit } from "../landing-machine.ts";
 import { changeableTests, type StoredLanding } from "../stored-landing.ts";
@@ -21,6 +23,11 @@ type Paragraphs = (isRepeated: boolean) => Promise<readonly string[]>;
 const MINUTES_IN_ADVANCE = 120;
 const REJECTED_REPAIR = "The user has rejected an earlier repair, which is undone. Read the files again, and follow their comment:";
 const REJECTED_WORK = "The user has rejected the work as it was. Follow their comment:";
+const PAUSE_CAUSES: Readonly<Record<SessionPause["reason"], string>> = {
+  usageLimit: "the agent has reached its usage limit",
+  signIn: "the agent's sign-in has failed",
+  credits: "the credits at the agent's provider are used up",
+};
 
 /** Returns false if the landing has left its step meanwhile. @throws Hold unless the turn has completed */
 export async function runAgentTurn(step: Step, paragraphs: Paragraphs): Promise<boolean> {
@@ -62,15 +69,22 @@ function turnOf({ phase }: StoredLanding) {
     : ({ name: "The repair", failure: "repair_failed" } as const);
 }
 
+/** Returns why a turn is not running; undefined if it is. */
+function waitingMessage(name: string, { requests, pause }: SessionState): string | undefined {
+  if (requests.size > 0) return "The agent waits for an answer in its session.";
+  if (pause === null) return undefined;
+  if (pause.shown.resumesAt !== undefined) return `${name} waits until the agent's usage limit is reset.`;
+  return `${name} is paused until you continue its session, because ${PAUSE_CAUSES[pause.shown.reason]}.`;
+}
+
 async function runTurn(step: Step, paragraphs: Paragraphs, time: WorkingTime): Promise<JobTurnResult> {
   const { parts, key, landing, session, signal } = step;
   const [{ automationId, approval, phase }, { name }, call] = [landing, turnOf(landing), await step.call()];
-  const onWaiting = (isAsking: boolean) => {
-    const forLimit = session.state.pause === null ? undefined : `${name} waits until the agent's usage limit is reset.`;
-    const message = isAsking ? "The agent waits for an answer in its session." : forLimit;
+  const onWaiting = (needsPerson: boolean) => {
+    const message = waitingMessage(name, session.state);
     if (message === undefined) time.run();
     else time.pause();
-    const resumes = !isAsking && session.state.pause?.shown.resumesAt !== undefined;
+    const resumes = message !== undefined && !needsPerson;
     return parts.store.apply(key, { type: "repair_paused", message, resumes });
   };
   const { advice, ...policy } = repairPermissions(step);

@@ -4,6 +4,7 @@ import { safeMessage } from "../../../core/security/error-message.ts";
 import { WITHHELD_REASON, withholdsAccounts } from "../../credential-scope.ts";
 import { readTurnDuration, upToDateQuery, type WorkEnd } from "../../history/history.ts";
 import type { SessionCall } from "../../session-call.ts";
+import type { SessionState } from "../../state/session-state.ts";
 import { type MemberCallParts, memberCall, type Requester } from "./member-call.ts";
 import type { SelectivePolicy } from "./request-policy.ts";
 import { type AgentTurnResult, addUsage, costOf, needsRestart, turnOutcome } from "./turn-outcome.ts";
@@ -45,7 +46,7 @@ export interface JobTurn extends Omit<SelectivePolicy, "questions"> {
    */
   readonly countToday?: ((cost: number) => Promise<number>) | undefined;
   readonly isStopped: () => Promise<boolean>;
-  /** Stores whether the agent waits for a person. */
+  /** Stores whether the agent waits for a person: for an answer, or in a pause that does not end by itself. */
   readonly onWaiting?: (isWaiting: boolean) => Promise<unknown>;
   /** Stops the turn. */
   readonly stop?: AbortSignal;
@@ -93,6 +94,10 @@ export async function runJobTurn(parts: JobTurnParts, turn: JobTurn): Promise<Jo
   }
 }
 
+function needsPerson({ requests, pause }: SessionState): boolean {
+  return requests.size > 0 || (pause !== null && pause.shown.resumesAt === undefined);
+}
+
 async function isUsedUp({ countToday }: JobTurn, cost: number): Promise<boolean> {
   return countToday !== undefined && (await countToday(cost)) <= 0;
 }
@@ -108,7 +113,7 @@ async function runOnce(parts: JobTurnParts, turn: JobTurn, start: number, maxCos
   const policy = { permissions, allows, questions: permissions === "ask" ? "ask" : "dismiss" } as const;
   const prompt = () => turn.prompt(start > 1);
   const warn = (error: unknown) => call.logger.warn({ sessionId: session.record.id, error }, "following the turn of a job failed");
-  const onSettled = () => void turn.onWaiting?.(session.state.requests.size > 0).catch(warn);
+  const onSettled = () => void turn.onWaiting?.(needsPerson(session.state)).catch(warn);
   const currentCall = () => memberCall(parts, session, turn.requester, turn.id);
   const overspent = new AbortController();
   const onSpent = (credits: string) =>

@@ -18,7 +18,7 @@ import { answerRequests, type CurrentCall, type SelectivePolicy } from "./reques
 import { costOf, cutShort, workEnd } from "./turn-outcome.ts";
 
 const OF_INTEREST = /^\{"type":"(?:turn_complete|turn_stopped|turn_error|usage\.updated)"/;
-const CHANGE = /^\{"type":"(?:permission_requested|question_requested|approval_resolved|question_answered|queue\.updated)"/;
+const CHANGE = /^\{"type":"(?:turn_started|permission_requested|question_requested|approval_resolved|question_answered|queue\.updated)"/;
 
 export interface SupervisorParts extends Pick<ModuleContext, "storage"> {
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
@@ -34,7 +34,7 @@ interface Supervision {
   readonly stop: AbortSignal;
   /** Ends the waiting with its reason, and leaves the turn as it is. */
   readonly interrupted: AbortSignal;
-  /** Called at first, and after each request of the agent, each answer and each change of the queue. */
+  /** Called at first, and after each request of the agent, each answer, each change of the queue and each start of a turn. */
   readonly onChange: () => void;
   /** Receives the credits that the turn has cost so far, whether or not they are charged. */
   readonly onSpent?: ((credits: string) => void) | undefined;
@@ -55,7 +55,7 @@ interface SupervisedTurn extends Pick<Supervision, "interrupted" | "onSpent">, P
   readonly policy: SelectivePolicy | undefined;
   /** Called before each answer by the policy. */
   readonly currentCall: CurrentCall;
-  /** Called after a change of the requests or the queue, once the policy has given its answers. Open requests then wait for a person. */
+  /** Called after a change of the requests, the queue or the pause, once the policy has given its answers. Open requests then wait for a person. */
   readonly onSettled?: () => void;
   /** Millionths of a credit beyond which the turn is stopped. */
   readonly maxCost: number;
