@@ -3,6 +3,7 @@ import { join, resolve } from "node:path";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { copyVerified, pointersAmong } from "../../sessions/git/lfs-content.ts";
 import { folderSettings, settingValue } from "../folders/user-git.ts";
+import { filterCommands } from "./new-filters.ts";
 import type { Staging } from "./staging.ts";
 
 /**
@@ -14,7 +15,7 @@ import type { Staging } from "./staging.ts";
 export async function copyLfsContent(staging: Staging, objects: readonly string[], isRequired: boolean): Promise<void> {
   const { folder, bare, commonDir, workspace } = staging;
   const settings = await folderSettings(folder);
-  if (!settings.some(({ key }) => /^filter\.lfs\.(clean|smudge|process)$/.test(key))) return;
+  if (!filterCommands(settings).has("lfs")) return;
   const storage = resolve(commonDir, settingValue(settings, "lfs.storage") ?? "lfs");
   for (const hash of await pointersAmong(bare, objects)) {
     const path = `objects/${hash.slice(0, 2)}/${hash.slice(2, 4)}/${hash}`;

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { GatewayError } from "../../core/request/gateway-error.ts";
 import { mergedTreeOf } from "../../sessions/changes/trees.ts";
 import type { Setting } from "../folders/user-git.ts";
-import { expectNoNewFilters, filtersOf } from "./new-filters.ts";
+import { expectNoNewFilters, filterCommands } from "./new-filters.ts";
 
 const OWN = "filter.own.clean\nsh './tools/clean.sh'|tidy\0filter.own.smudge\nnode --require=hook.js /home/ada/site/smudge.js\0";
 const LFS = "filter.lfs.process\ngit-lfs filter-process\0";
@@ -63,7 +63,7 @@ test("only attributes, the scripts of filters and the settings of LFS are protec
 
 test("a filter is known by any of its three commands", () => {
   const settings = "filter.a.b.clean\none\0filter.c.smudge\ntwo\0filter.d.process\nthree\0filter.e.required\ntrue\0";
-  const filters = filtersOf(settingsIn(settings));
+  const filters = filterCommands(settingsIn(settings));
   expect([...filters].map(([name, commands]) => `${name} ${commands.trim()}`)).toEqual(["a.b one", "c two", "d three"]);
 });
 

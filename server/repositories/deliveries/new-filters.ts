@@ -9,7 +9,7 @@ const FLAG = /^(text|binary|diff|merge|delta|crlf|ident|whitespace|lockable|expo
 const PATTERN = /^\s*("(\\.|[^"\\])*"|\S+)/;
 
 /** Returns the commands of the filters among some settings, by the filter's name. Pure. */
-export function filtersOf(settings: readonly Setting[]): Map<string, string> {
+export function filterCommands(settings: readonly Setting[]): Map<string, string> {
   const filters = new Map<string, string>();
   for (const { key, value: command } of settings.filter(({ key }) => /^filter\..*\.(clean|smudge|process)$/s.test(key))) {
     const name = key.slice("filter.".length, key.lastIndexOf("."));
@@ -28,7 +28,7 @@ export function filtersOf(settings: readonly Setting[]): Map<string, string> {
  */
 export async function expectNoNewFilters(bare: Git, ofFolder: readonly Setting[], changes: readonly TreeChange[]): Promise<void> {
   const settings = changes.filter(({ path, after }) => after !== null && /(^|\/)\.gitattributes$|^\.lfsconfig$/i.test(path));
-  const filters = filtersOf(ofFolder);
+  const filters = filterCommands(ofFolder);
   const hasLfs = filters.delete("lfs");
   const read = async (file: TreeFile | null) => (isRegular(file) ? bare.text(["cat-file", "blob", file.id]) : "");
   const words = [...filters.values()].flatMap((commands) => commands.split(/[\s"'=;|&()<>]+/));

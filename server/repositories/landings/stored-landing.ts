@@ -322,7 +322,7 @@ export function changeableTests({ options, approval }: StoredLanding): readonly 
   return approval.isInAdvance ? (options.changesTests ?? []) : [];
 }
 
-/** Returns the beginning of a sentence about the new code. */
+/** Returns the subject of a sentence about the new code. */
 export function authorOfNewCode({ approval }: StoredLanding): string {
   return approval.isInAdvance ? "The work" : "The repair";
 }

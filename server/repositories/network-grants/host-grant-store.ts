@@ -77,7 +77,7 @@ export class HostGrantStore {
     });
   }
 
-  /** Revokes the grant of a member who has left, unless it is gone. */
+  /** Revokes the grant of a member who has left, unless it is revoked already. */
   withdraw(owner: GrantOwner, grantId: string): Promise<void> {
     return this.delete(owner, grantId, BY_GATEWAY).catch((error: unknown) => {
       if (!(error instanceof GatewayError) || error.code !== "NOT_FOUND") throw error;

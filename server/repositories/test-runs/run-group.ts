@@ -29,7 +29,7 @@ const DEFAULT_TIME_LIMIT_MS = 600_000;
 /** Exit codes by which a shell reports that it cannot run or find a program. */
 const NOT_STARTED = [126, 127];
 
-/** The runs of one comparison or review on this gateway. They share a store for their combined checkpoints, and their set-ups. */
+/** The runs of one comparison, review or step of a landing on this gateway. They share a store for their checkpoints, and their set-ups. */
 export class RunGroup {
   readonly #services: RunServices;
   readonly #name: string;

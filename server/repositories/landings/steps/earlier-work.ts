@@ -41,7 +41,7 @@ export async function hasReached({ workspace }: Step, head: string, { commit: ti
   return false;
 }
 
-/** Copies only the commits of the work of another session, to which no ref leads. Returns false if the session is gone. */
+/** Copies only the commits of the work of another session, to which no ref leads. Returns false if the session was deleted. */
 export async function copyWork(
   { parts, key: { tenantId }, workspace, signal }: Step,
   sessionId: string,

@@ -5,7 +5,7 @@ import { LANDING_NOTICE } from "../../reviews/review-texts.ts";
 import type { LandingEvent } from "../landing-events.ts";
 import { candidateOf, clearedOf, isAllUnread, subjectWith } from "../stored-landing.ts";
 import { allowedTests, endUpdate, runAgentTurn } from "./agent-turn.ts";
-import { withoutHiddenCommits } from "./repair-history.ts";
+import { withoutHiddenCommits } from "./hidden-commits.ts";
 import { expectUnchanged, Hold, type Step } from "./step.ts";
 
 const RULES =

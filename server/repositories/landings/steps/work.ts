@@ -6,7 +6,7 @@ import type { LandingEvent } from "../landing-events.ts";
 import { clearedOf, isAllUnread } from "../stored-landing.ts";
 import { allowedTests, endUpdate, runAgentTurn } from "./agent-turn.ts";
 import { expectEarlierWork } from "./earlier-work.ts";
-import { withoutHiddenCommits } from "./repair-history.ts";
+import { withoutHiddenCommits } from "./hidden-commits.ts";
 import { Hold, type Step } from "./step.ts";
 
 const RULES =
