@@ -110,13 +110,12 @@ export class Landings {
     return this.#approving(call.session, async () => {
       const before = await this.find(call, landingId);
       if (before.phase !== "held") throw notHeld();
-      // The next step reads the findings, so they are dismissed first.
-      const shown = before.findings?.filter(({ effect }) => effect === "blocking") ?? [];
-      if (shown.length > 0) await this.#parts.reviews.dismiss(call, shown);
       if (before.isTaskDue && tree !== undefined) throw invalidField("/tree", "is only allowed once the task is done");
       const approval = await this.#approvalOf(call, before, async (workspace, own) =>
         before.isTaskDue ? before.approval : workspace.commitApproved(own, tree, before.approval.head),
       );
+      // A rejected approval must dismiss nothing, and the next step reads the findings.
+      await this.#parts.reviews.dismiss(call, before.findings?.filter(({ effect }) => effect === "blocking") ?? []);
       const key = { tenantId: call.membership.tenantId, landingId, step: before.step };
       const after = await this.#parts.store.apply(key, { type: "approved", approval }, cause);
       if (after === null) throw notHeld();

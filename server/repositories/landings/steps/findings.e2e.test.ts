@@ -27,6 +27,9 @@ test("a landing waits for a review without blocking others, and an approval dism
   expect((await api.events(id, "turn_started")).at(-1)).toMatchObject({ text: expect.stringContaining(CLAIMS["Wrong."]) });
   expect(await entriesOf(folder)).toEqual(["Other"]);
 
+  expect(await api.approve(id, { tree: "0".repeat(40) })).toMatchObject({ code: "CONFLICT" });
+  expect(labelsOf(await reviews.until(id))[0]).toBe("1 reproduced open");
+
   await api.approve(id);
   const landed = await api.until(id);
   expect([landed.state, ...effectsOf(landed)]).toEqual(["landed", "Unclear. listed"]);
