@@ -1,6 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { DISK_FULL } from "../../test-runs/run-trouble.ts";
+import { TestRunner } from "../../test-runs/test-runner.ts";
 import { SHOP, startLanding } from "../testing/test-landings.ts";
 
 const read = (folder: string, path: string) => readFile(join(folder, path), "utf8");
@@ -101,6 +103,20 @@ test.each([
   const { landing } = await landOne({ ...CHECKS_FORMAT, fixCommand }, "echo 'More  ' >> notes.txt");
   expect(landing).toMatchObject({ state: "held", reason });
   expect(landing.steps.filter(({ kind }) => kind === "fixed")).toHaveLength(count);
+});
+
+test("a landing whose command meets a full disk waits, and needs no person", async () => {
+  const { run } = TestRunner.prototype;
+  const spy = vi.spyOn(TestRunner.prototype, "run").mockImplementation(async function (this: TestRunner, request) {
+    return request.isFix ? { ...DISK_FULL, output: "" } : run.call(this, request);
+  });
+  onTestFinished(() => spy.mockRestore());
+  const api = await startLanding(SHOP, CHECKS_FORMAT);
+  const id = await api.work("echo 'More  ' >> notes.txt");
+  await api.land(id, { maxRounds: 0 });
+  expect(await api.until(id, ["waiting", "held"])).toMatchObject({ state: "waiting", reason: "disk_full" });
+  spy.mockRestore();
+  expect(await api.until(id)).toMatchObject({ state: "landed" });
 });
 
 test("after a repair, the command's lock file replaces that of the agent", async () => {

@@ -95,7 +95,7 @@ async function run({ parts, key, landing, session, store, notes, signal }: FixSt
   // Another worker may run it.
   await session.workspace.storeFolder();
   const { written, cause, message = "", output } = await parts.runFix({ ...key, sessionId: landing.sessionId, tree }, signal);
-  if (cause === "disk_full") throw new Hold("blocked", message);
+  if (cause === "disk_full") throw new Delay("disk_full", "The gateway's disk is full, so the fix command cannot run.");
   if (written === undefined) {
     if (reportsUnreachable(output)) throw new Delay("setup_failed", "The fix command cannot reach a server, such as a package registry.");
     const text = `The fix command failed. ${message}`.trimEnd();
