@@ -99,7 +99,14 @@ export type LandingEvent = Facts &
     | { readonly type: "base_moved"; readonly needsPush?: boolean }
     | { readonly type: "sending" }
     | { readonly type: "merged"; readonly commit?: string | undefined; readonly message?: string | undefined }
-    | { readonly type: "waiting"; readonly message: string; readonly key?: string; readonly limit?: WaitLimit }
+    | {
+        readonly type: "waiting";
+        readonly message: string;
+        readonly key?: string;
+        readonly limit?: WaitLimit;
+        /** Set if the wait ends by itself, when a usage limit is reset. Other landings may pass meanwhile. */
+        readonly resumes?: true;
+      }
     | { readonly type: "held"; readonly reason: HoldReason; readonly message: string }
     | { readonly type: "stop_requested"; readonly message: string; readonly stopsTurn: boolean; readonly discardId?: string | undefined }
     | { readonly type: "abandoned"; readonly message: string }

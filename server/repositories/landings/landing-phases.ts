@@ -66,10 +66,11 @@ export function needsLane({ way, pushed, work, needsTurn }: StoredLanding): bool
   return needsTurn === true || way !== "pull_request" || (pushed?.commit === work.head && pushed.result === "passed" && !pushed.usesQueue);
 }
 
-export function wait(landing: StoredLanding, { message, key = "", limit = DEFAULT_WAIT }: LandingEvent & { type: "waiting" }): void {
+export function wait(landing: StoredLanding, event: LandingEvent & { type: "waiting" }): void {
+  const { message, key = "", limit = DEFAULT_WAIT, resumes } = event;
   const now = landing.updatedAt;
   const since = landing.waiting?.key === key ? landing.waiting.since : now;
-  Object.assign(landing, { waiting: { key, since }, message: safeMessage(message), isPaused: limit.isForPerson });
+  Object.assign(landing, { waiting: { key, since }, message: safeMessage(message), isPaused: limit.isForPerson ?? resumes, resumes });
   if (now - since >= LANE_WAIT_MS) landing.hasLane = false;
   // A held landing would not notice the result of its merge.
   if (now - since >= limit.ms && !landing.isSent) hold(landing, limit.reason, message);

@@ -74,7 +74,13 @@ export async function askReviewer(parts: ReviewParts, reviewer: SessionRuntime, 
       id: `${review.id}.${key.step}.${number}`,
       prompt: async () => ({ text, writtenBy: "gateway" }),
       isStopped: async () => !(await store.isAt(key)),
-      onWaiting: (isWaiting) => store.change(key, (changed) => Object.assign(changed, { state: isWaiting ? "waiting" : "reviewing" })),
+      onWaiting: (isWaiting) =>
+        store.change(key, (changed) => {
+          const { pause } = reviewer.state;
+          changed.state = isWaiting ? "waiting" : "reviewing";
+          if (pause === null) delete changed.pause;
+          else changed.pause = { resumes: pause.shown.resumesAt !== undefined };
+        }),
     });
   const { usage, apply } = await (review.repairStep === key.step ? repairTests : askForFindings)(parts, review, reviewer, runTurn);
   return store.change(key, (changed) => {

@@ -74,6 +74,8 @@ export interface StoredReview
   allowance: Allowance;
   reviewerSessionId?: string;
   isForked?: true;
+  /** Set while the reviewer waits for a usage limit. `resumes` is whether it continues by itself. */
+  pause?: { readonly resumes: boolean };
   /** The step in which the reviewer repairs its broken tests. A review has at most one. */
   repairStep?: number;
   /** Whether anybody but the person who has started the review directed the reviewer before it answered. */

@@ -30,9 +30,7 @@ export async function review(step: Step): Promise<LandingEvent | null> {
   // A further attempt finds the review of the first one.
   const reviewId = uuidv5(`review.${key.step}`, landing.id);
   const started = await parts.reviews.read({ tenantId: key.tenantId, reviewId });
-  if (started?.state === "waiting")
-    return { ...READING, message: "The reviewer waits for an answer in its session.", limit: { ...REVIEW_WAIT, isForPerson: true } };
-  if (started !== null) return ENDED_STATES.includes(started.state) ? verdictOf(started, landing) : READING;
+  if (started !== null) return ENDED_STATES.includes(started.state) ? verdictOf(started, landing) : progressOf(started);
   if (await parts.reviews.isDue(session)) return { type: "review_running" };
   expectUnchanged(landing, (await workspace.read()).work);
   const isDue = () => parts.store.isAt(key);
@@ -50,6 +48,15 @@ export async function review(step: Step): Promise<LandingEvent | null> {
   // The stop has not found this review yet.
   await parts.reviews.stopFor(session, landing.id);
   return null;
+}
+
+/** Returns the event for a review that is running. Pure. */
+function progressOf({ state, pause }: StoredReview): LandingEvent {
+  const forPerson = { ...READING, limit: { ...REVIEW_WAIT, isForPerson: true } } as const;
+  if (state === "waiting") return { ...forPerson, message: "The reviewer waits for an answer in its session." };
+  if (state !== "reviewing" || pause === undefined) return READING;
+  const message = "The reviewer waits until its usage limit is reset.";
+  return pause.resumes ? { ...READING, message, resumes: true } : { ...forPerson, message };
 }
 
 /** Returns the event for a review that has ended. Only a valid answer without open findings lets the code land. Pure. */

@@ -102,3 +102,29 @@ test("a task waits through a usage limit and a restart, which do not count towar
   expect(await api.events(second, "turn_started")).toHaveLength(1);
   expect([await entriesOf(folder), await sh(folder, "cat before.txt")]).toEqual([["First", "Second"], "Text"]);
 });
+
+test("a landing whose reviewer waits for a usage limit blocks no other", async () => {
+  const [agents, folder] = [new ScriptedAgents(), await createRepository(SHOP)];
+  const gateway = await startTestGateway({
+    catalogue: agents.catalogue,
+    config: { repositoryRoots: [{ tenantId: null, path: tmpdir() }] },
+  });
+  const api = landingClient(gateway);
+  const { id: repositoryId } = await api.post("/repositories", { kind: "folder", location: folder, testCommand: TEST_COMMAND });
+  const create = async () => (await api.post("/sessions", { agentType: "scripted", source: { repositoryId } })).id;
+  const [task, broken] = [await create(), await create()];
+  await api.land(task, { task: "Write." });
+  const writing = await agents.next();
+  writeFileSync(join(gateway.workspaceOf(task), "new.txt"), "Text\n");
+  writing.succeed();
+  const pause = { reason: "usageLimit", resetsAt: new Date(Date.now() + LIMIT_MS).toISOString() } as const;
+  (await agents.next()).end({ kind: "failed", code: "AGENT_FAILED", message: "Limit.", pause, limitsSignIn: true });
+
+  // A landing that fails goes behind those that are active.
+  writeFileSync(join(gateway.workspaceOf(broken), "tests/broken.sh"), "false\n");
+  await api.land(broken, { maxRounds: 0 });
+  expect(await api.until(broken)).toMatchObject({ state: "held", reason: "limit" });
+  const paused = () => api.latest(task);
+  await expect.poll(paused, PATIENT).toMatchObject({ state: "reviewing", message: expect.stringContaining("usage limit") });
+  expect(await paused()).not.toHaveProperty("needsPerson");
+});
