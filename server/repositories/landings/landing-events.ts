@@ -60,7 +60,11 @@ export type LandingEvent = Facts &
     | { readonly type: "offered"; readonly offer: Offer }
     | { readonly type: "enlisted"; readonly candidate: Candidate; readonly entry: Entry }
     | { readonly type: "requeued"; readonly hasConflicts: boolean }
-    | { readonly type: "regrouped" }
+    | {
+        readonly type: "regrouped";
+        /** Set if the batch has a problem that no remembered result shows. */
+        readonly isHalved?: true;
+      }
     | { readonly type: "overtaken" }
     | { readonly type: "delayed"; readonly reason: DelayReason; readonly message: string; readonly base?: FailedBase }
     | { readonly type: "resumed"; readonly cause: "time" | "base" | "queue" }

@@ -145,6 +145,9 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       enter(landing, "queue");
       break;
     case "regrouped":
+      if (event.isHalved) halveBatch(landing);
+      else restart(landing);
+      break;
     case "resumed":
       restart(landing);
       break;
@@ -320,17 +323,21 @@ function meetObstacle(landing: StoredLanding, { reason, message }: LandingEvent 
     else wait(landing, { type: "waiting", message, limit: { ...DEFAULT_WAIT, reason } });
     return;
   }
-  const members = landing.isSent ? (landing.candidate?.members ?? []) : [];
   // The cause of a rejected write may be in any landing of the batch, and the message may name its files.
-  if (members.length > 0) {
-    landing.maxBatch = Math.ceil(members.length / 2);
-    restart(landing);
+  if (landing.isSent && landing.candidate?.members?.length) {
+    halveBatch(landing);
     return;
   }
   if (phase === "repair" && !repair?.hasRun) landing.repairs--;
   // A set-up rejects a lock file that is outdated.
   if (phase === "test" && reason === "setup_failed") fixFirst(landing, { reason, message });
   else hold(landing, reason, message);
+}
+
+function halveBatch(landing: StoredLanding): void {
+  const { members = [] } = candidateOf(landing);
+  landing.maxBatch = Math.ceil(members.length / 2);
+  restart(landing);
 }
 
 function followBase(landing: StoredLanding, needsPush: boolean): void {

@@ -106,6 +106,27 @@ test("halving finds the landing for which the folder rejects a batch, and holds 
   expect((await runs()).slice(0, 3)).toEqual(["a", "abcde", "abc"]);
 });
 
+test("halving finds the landing whose set-up cannot reach a server, and no other waits for it", async () => {
+  const { gates, ...api } = await start();
+  await api.call("PATCH", `/repositories/${api.repositoryId}`, { setupCommand: "[ ! -e task-c ] || { echo ENOTFOUND; exit 1; }" });
+  const ids = await api.approve({ a: "", b: "", c: "", d: "" });
+  gates.open("test");
+  const landings = await Promise.all(ids.map((id) => api.until(id, ["landed", "waiting"])));
+  expect(landings.map(({ reason, state }) => reason ?? state).join()).toBe("landed,landed,setup_failed,landed");
+});
+
+test("a task leads no batch while its code is unread", async () => {
+  const { gates, runs, ...api } = await start();
+  const later = await api.work("touch task-c");
+  const ids = await api.approve({ a: "" });
+  const task = await api.task("touch task-b", { skipReview: true });
+  await api.until(task, ["queued"]);
+  await api.land(later);
+  gates.open("test");
+  await api.ends([...ids, task, later]);
+  expect((await runs()).slice(0, 2)).toEqual(["a", "ab"]);
+});
+
 test("landings that share a file need one repair each, and others pass them", async () => {
   const { folder, gates, ...api } = await start();
   const line = (name: string) => `echo ${name} >> notes.txt`;

@@ -226,7 +226,7 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
     | undefined;
   /** Number of its tested merges that the base has made outdated. */
   moves?: number | undefined;
-  /** Maximum size of the batches that it leads, after the base has rejected a larger one. */
+  /** Maximum size of the batches that it leads, after the write or the set-up of a larger one has failed. */
   maxBatch?: number | undefined;
   reason?: HoldReason | undefined;
   message?: string | undefined;

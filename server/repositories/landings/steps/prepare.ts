@@ -69,7 +69,8 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   }
   if (isRepaired) await expectUnprotected(step, approved, tree);
   const repairs = isRepaired && { approvedTree: approved.tree, unread: await findUnread(step, candidate) };
-  const members = await chooseMembers(step, candidate, queue);
+  // Unread code leaves the lane after its run, so it could not merge a batch.
+  const members = repairs && repairs.unread !== undefined ? [] : await chooseMembers(step, candidate, queue);
   // Another worker may test these trees.
   await session.workspace.storeFolder();
   return { type: "prepared", candidate: { ...candidate, ...repairs, members }, paths, conflicts: [] };

@@ -45,6 +45,9 @@ test.each([
   ["merge:none base:none", "tests_passed", { round: 1 }],
   ["merge:none base:unnamed approved:new", "no_tests", { round: 1, unread: {} }],
   ["merge:none base:none approved:none", "tests_passed", { round: 1, unread: {} }],
+  ["batch:offline base:offline", "waits: setup_failed", { members: [{ tree: "batch" }] }],
+  ["batch:offline base:pass", "regrouped", { members: [{ tree: "batch" }] }],
+  ["batch:full", "waits: disk_full", { members: [{ tree: "batch" }] }],
 ])("the runs %s lead to %s, given %j", async (script, expected, fields) => {
   vi.spyOn(CheckpointDiff, "read").mockResolvedValue(FILES);
   const due = script.split(" ").map((run) => run.split(":"));
@@ -57,10 +60,10 @@ test.each([
     runner: async () => ({ run, release: async () => undefined }),
     sessions: { records: { find: async () => ({ record: {} }) } },
     storage: { files: {}, query: async () => [], transact: vi.fn() },
-    store: { queue: async () => [] },
+    store: { queue: async () => [], apply: vi.fn() },
     now: () => 0,
   };
-  const candidate = { base: { name: "main", commit: "c" }, baseTree: "base", tree: "merge", unread: "unread" in fields ? {} : undefined };
+  const candidate = { base: { name: "main", commit: "c" }, baseTree: "base", tree: "merge", ...fields };
   const landing = { work: {}, approval: { files: "approved", tests: { command: "go test" } }, candidate, round: 0, ...fields };
   const event = await testCandidate(stub(parts), "acme", stub(landing), AbortSignal.any([]));
   expect([event.type === "delayed" ? `waits: ${event.reason}` : event.type === "held" ? event.reason : event.type, due]).toEqual([

@@ -38,12 +38,22 @@ export function testCandidate(parts: LandingParts, tenantId: string, landing: St
 /** A failed batch is prepared again, which halves it. @throws Delay */
 async function testBatch(step: Testing): Promise<LandingEvent> {
   const { key, landing, runs } = step;
-  const tree = targetOf(landing);
-  const result = (await runs.known(tree)) ?? (await runs.attempt(tree));
+  const [tree, { baseTree }] = [targetOf(landing), candidateOf(landing)];
+  const result = (await runs.known(tree)) ?? (await runs.attempt(tree).catch(nullIfUnreachable));
+  if (result === null) {
+    // All landings wait only if the base cannot reach its servers either. Otherwise one of them has named the server.
+    await runs.attempt(baseTree);
+    return { type: "regrouped", isHalved: true };
+  }
   if (result.failures === 0) return passed(step);
-  const ofBase = await runs.known(candidateOf(landing).baseTree);
+  const ofBase = await runs.known(baseTree);
   if (ofBase?.failures && (await repeatsFailure(key.tenantId, result, ofBase))) await expectGreenBase(step);
   return { type: "regrouped" };
+}
+
+function nullIfUnreachable(error: unknown): null {
+  if (error instanceof Delay && error.reason === "setup_failed") return null;
+  throw error;
 }
 
 /** @throws Hold */
