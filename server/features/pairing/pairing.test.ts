@@ -235,6 +235,22 @@ testWith("Linux")("revoking stops the turns, terminals, landings and automations
   });
 });
 
+testWith("Linux")("revoking cancels a run whose step the device has approved", async () => {
+  const { gateway, pair, send, revokeFirst } = await start();
+  const cookie = await pair();
+  const call = async (method: string, path: string, body?: object) =>
+    (await gateway.request(method, `/api/v1/${path}`, { body })).json() as Promise<{ id: string }>;
+  const steps = ["first", "second"].map((name) => ({ name, type: "approval", question: "Continue?" }));
+  const automation = await call("POST", "automations", { name: "Release", steps });
+  const run = `automation-runs/${(await call("POST", `automations/${automation.id}/run`)).id}`;
+  await expect.poll(() => call("GET", run)).toMatchObject({ status: "waiting" });
+  expect(await send("POST", `/api/v1/${run}/steps/first/decide`, { cookie }, { approved: true })).toMatch(/^200/);
+  await expect.poll(() => call("GET", run)).toMatchObject({ status: "waiting", steps: [{}, { status: "waiting" }] });
+
+  expect(await revokeFirst()).toBe(204);
+  expect(await call("GET", run)).toMatchObject({ status: "cancelled" });
+});
+
 testWith("Linux")("devices, revocations and the port survive a restart, and Tailscale follows a changed port", async () => {
   const { gateway, url, route, bin, create, pair, send, revokeFirst } = await start();
   const { host, port } = new URL(url);

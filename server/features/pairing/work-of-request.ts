@@ -18,6 +18,7 @@ const WORK: Readonly<Record<string, readonly [kind: DeviceWork["kind"], field: s
   "Automations.rotateUrl": ["automation", "id"],
   "Automations.run": ["run", "id"],
   "AutomationRuns.retry": ["run", "id"],
+  "AutomationRunSteps.decide": ["run", "id"],
   "Landings.create": ["landing", "id"],
   "Landings.approve": ["landing", "id"],
   "Landings.reject": ["landing", "id"],
