@@ -29,8 +29,9 @@ export class SignedInAgentsOperations implements rest.SignedInAgentsOperations<C
   }
 
   async delete({ agentType }: rest.SignedInAgentsDeleteInput, { membership, actor }: Call) {
-    const { owner = membership } = (await this.#find(membership)).find((signIn) => signIn.agentType === agentType) ?? {};
-    await this.#signIns.signOut({ owner, agentType, actor });
+    const isOfGateway =
+      this.#audience === "developer" || (await this.#find(membership)).some((one) => one.agentType === agentType && one.owner === null);
+    await this.#signIns.signOut({ owner: isOfGateway ? null : membership, agentType, actor });
     return { status: 204 } as const;
   }
 

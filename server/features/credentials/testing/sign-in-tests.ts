@@ -117,6 +117,13 @@ export function testStoredSignIns(sandbox: "off" | "required"): void {
     expect((await call(ADA, "POST", "signed-in-agents/agent/claim")).status).toBe(409);
   });
 
+  test("there, signing the gateway out keeps the developer's personal sign-in", async () => {
+    const { call, signIn, session } = await open({}, false);
+    await signIn(ADA, "me/agent-sign-ins", "right-own");
+    expect((await call(ADA, "DELETE", "signed-in-agents/agent")).status).toBe(404);
+    expect(await (await session(ADA))()).toContain("right-own");
+  });
+
   test("a member's sign-in replaces the operator's key, is private on disk, and ends with the membership", async () => {
     const { gateway, signIn, session, layout } = await open({ env: { OPENAI_API_KEY: "key-of-the-operator" } });
     await signIn(BOB, "me/agent-sign-ins", "right-bob");
