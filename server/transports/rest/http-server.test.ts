@@ -111,6 +111,12 @@ test("an unknown path is 404 and an unsupported method 405, as a problem, also w
     ["PROPFIND", "/api/v1/sessions", "GET, HEAD, POST"],
     ["QUERY", "/api/v1/sessions?limit=1", "GET, HEAD, POST"],
     ["TRACE", "/health", "GET, HEAD"],
+    ["POST", "/ws", "GET"],
+    ["GET", "/api/v1/automations/preview", "POST"],
+    ["PUT", "/api/v1/automations/preview", "POST"],
+    ["DELETE", "/api/v1/files/usage?purge=true", "GET, HEAD"],
+    // A credential can have this name.
+    ["PATCH", "/api/v1/credentials/rotate", "DELETE, GET, HEAD, POST, PUT"],
   ];
   for (const [method, path, allowed] of addresses) {
     const [status, code] = allowed === undefined ? [404, "NOT_FOUND"] : [405, "METHOD_NOT_ALLOWED"];

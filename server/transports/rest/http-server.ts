@@ -27,7 +27,7 @@ import { requestIdOf } from "../http/headers.ts";
 import type { OriginPolicy } from "../http/origin-policy.ts";
 import type { OwnerGate } from "../http/owner-gate.ts";
 import type { ReverseProxies } from "../http/reverse-proxies.ts";
-import { sendProblem, unknownPathError } from "../http/send-problem.ts";
+import { sendProblem } from "../http/send-problem.ts";
 import { rejectExpectation, rejectRequest, rejectSocket, rejectTunnel, rejectUnreadable } from "../http/unroutable.ts";
 import { WITHOUT_SCHEMAS } from "../http/without-schemas.ts";
 import { parseJsonInSlices } from "../pipeline/decode.ts";
@@ -44,6 +44,7 @@ import { addConsole } from "./pages/console.ts";
 import { addDocs } from "./pages/docs.ts";
 import { addFavicon } from "./pages/welcome.ts";
 import type { RequestLimits } from "./request-limits.ts";
+import { routingError } from "./routing-error.ts";
 
 export interface HttpServerOptions extends Pick<ModuleContext, "gateways" | "metrics" | "tracing" | "logger"> {
   /** Accepts the connections. */
@@ -177,7 +178,7 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
   });
   app.setErrorHandler((error, request, reply) => reject(error as FastifyError, request, reply));
   // A handler for unknown routes would run only after Fastify has checked the body.
-  app.addHook("onRequest", (request, reply, done) => done(request.is404 ? unroutedError(app, request, reply) : undefined));
+  app.addHook("onRequest", (request, reply, done) => done(routingError(app, request, reply)));
   for (const row of ROUTES.filter(({ authenticated }) => !authenticated)) addRoute(app, row, states, options);
   const routeUpgrade = addWebSocketRoutes(app, options.webSockets, options.logger);
   addConsole(app, options);
@@ -218,15 +219,6 @@ export function createHttpServer(options: HttpServerOptions): FastifyInstance {
     addAcp(api, { binding: options.acp, reject, metrics: options.metrics });
   });
   return app;
-}
-
-/** Returns the error for a request without a route. Sets `Allow` if its path has routes for other methods. */
-function unroutedError(app: FastifyInstance, { method: given, url }: FastifyRequest, reply: FastifyReply): GatewayError {
-  const methods = app.supportedMethods.filter((method) => app.findRoute({ method, url, constraints: { upgrade: "none" } }) !== null);
-  if (methods.length === 0) return unknownPathError();
-  const allowed = methods.sort().join(", ");
-  reply.header("allow", allowed);
-  return new GatewayError("METHOD_NOT_ALLOWED", `This path does not support the method ${given}. Use one of: ${allowed}.`);
 }
 
 function addRoute(app: FastifyInstance, row: RouteRow, states: RequestStates, options: HttpServerOptions): void {
