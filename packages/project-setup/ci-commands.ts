@@ -27,9 +27,11 @@ export function stepsByFolder(workflow: string): { folder: string; text: string 
   const indent = /^jobs:\s*\n( +)/m.exec(workflow)?.[1];
   const [head = "", body = ""] = indent === undefined ? ["", workflow] : workflow.split(/^jobs:/m);
   const jobs = indent === undefined ? [body] : body.split(new RegExp(`^(?=${indent}\\w)`, "m"));
+  const ofFile = folderOf(head) ?? "";
   return jobs.flatMap((job) => {
-    const [start = "", ...steps] = job.split(/^(?= *- [\w-]+:)/m);
-    return [start, ...steps].map((text) => ({ folder: folderOf(text) ?? folderOf(start) ?? folderOf(head) ?? "", text }));
+    const steps = job.split(/^(?= *- [\w-]+:)/m);
+    const ofJob = folderOf(steps[0] ?? "") ?? ofFile;
+    return steps.map((text) => ({ folder: folderOf(text) ?? ofJob, text }));
   });
 }
 
@@ -41,8 +43,8 @@ export function stepsByFolder(workflow: string): { folder: string; text: string 
 export function ciCommands(workflows: readonly string[], text: (name: string) => string | undefined): string[] {
   const own = workflows.flatMap(commandsIn);
   const called = Object.entries(CALLED).flatMap(([program, names]) => {
-    const isCalled = workflows.some((workflow) => new RegExp(`^[^#\\n]*\\b${program}[ /]`, "m").test(workflow));
-    return isCalled ? names.map((name) => usedPart(name, text(name) ?? "", own)) : [];
+    const call = new RegExp(`^[^#\\n]*\\b${program}[ /]`, "m");
+    return workflows.some((workflow) => call.test(workflow)) ? names.map((name) => usedPart(name, text(name) ?? "", own)) : [];
   });
   return [...new Set([...own, ...called.flatMap(commandsIn)])];
 }
@@ -50,10 +52,10 @@ export function ciCommands(workflows: readonly string[], text: (name: string) =>
 function usedPart(name: string, text: string, calls: readonly string[]): string {
   if (name === ".pre-commit-config.yaml") return [...text.matchAll(/- id: (\S+)/g)].map(([, id = ""]) => HOOKS[id] ?? "").join("\n");
   if (name === "Makefile") {
-    const targets = calls.flatMap((call) => (call.startsWith("make ") ? call.split(" ") : []));
+    const targets = new Set(calls.flatMap((call) => (call.startsWith("make ") ? call.split(" ") : [])));
     return text
       .split(/^(?=\S)/m)
-      .filter((rule) => targets.includes(rule.slice(0, rule.indexOf(":"))))
+      .filter((rule) => targets.has(rule.slice(0, rule.indexOf(":"))))
       .join("");
   }
   // Other entries of tox name the same programs as dependencies.

@@ -31,6 +31,8 @@ interface Step {
 
 /** Maximum number of folders in the path of a file that counts. */
 const MAX_DEPTH = 5;
+/** Maximum total length of the CI files that count, so that many of them cannot occupy the caller's thread. */
+const MAX_CI_LENGTH = 256 * 1024;
 /** Number of independent projects above which a repository is not installed as a whole. */
 const MAX_INSTALLED = 6;
 /** Folders with projects that are samples, dependencies or parts of another build, and names that a command cannot show. */
@@ -74,10 +76,7 @@ export function detectSetup(files: ReadonlyMap<string, string>, tools: Tools = {
 function projectsIn(files: ReadonlyMap<string, string>, tools: Tools): Project[] {
   const paths = new Set([...files.keys()].map((path) => path.slice(0, Math.max(0, path.lastIndexOf("/")))));
   const depthOf = (path: string) => (path === "" ? 0 : path.split("/").length);
-  const ciSteps = Map.groupBy(
-    [...files].flatMap(([path, text]) => (CI_PATH.test(path) ? stepsByFolder(text) : [])),
-    ({ folder }) => folder,
-  );
+  const ciSteps = Map.groupBy(workflowsIn(files).flatMap(stepsByFolder), ({ folder }) => folder);
   const folders = [...paths]
     .sort()
     .sort((one, other) => depthOf(one) - depthOf(other))
@@ -100,6 +99,19 @@ function projectsIn(files: ReadonlyMap<string, string>, tools: Tools): Project[]
     const missing = Object.entries(makeCommands(folder)).filter(([name]) => own.every((each) => !each[name as keyof Commands]));
     return missing.some(([, command]) => command !== undefined) ? [...own, { path: "", ...Object.fromEntries(missing) }] : own;
   });
+}
+
+/** Returns the texts of the first CI files, up to `MAX_CI_LENGTH`. */
+function workflowsIn(files: ReadonlyMap<string, string>): string[] {
+  const workflows: string[] = [];
+  let length = 0;
+  for (const [path, text] of files) {
+    if (!CI_PATH.test(path)) continue;
+    length += text.length;
+    if (length > MAX_CI_LENGTH) break;
+    workflows.push(text);
+  }
+  return workflows;
 }
 
 function isBelow(folder: ProjectFolder, outer: ProjectFolder): boolean {

@@ -96,12 +96,12 @@ const node: Ecosystem = {
     const isWorkspace = isNodeWorkspace(folder);
     const packages = Object.keys({ ...fieldsOf(dependencies), ...fieldsOf(devDependencies) });
     const needsInstall = isWorkspace || packages.length > 0;
-    const programs = [...packages, ...Object.keys(fieldsOf(jsonOf(root, "package.json")["devDependencies"]))];
+    const programs = new Set([...packages, ...Object.keys(fieldsOf(jsonOf(root, "package.json")["devDependencies"]))]);
     const checks = folder.ci.map((command) => {
       const script = /^(?:npm|pnpm|yarn|bun)(?: run| -s| --silent)* ([\w:-]+)$/.exec(command)?.[1] ?? "";
       if (CHECK_SCRIPT.test(script) && isDefined(script)) return runOf(script);
       const call = command.replace(/^(?:pnpm|yarn|bunx) /, "");
-      const isChecker = Object.entries(NODE_CHECKERS).some(([program, from]) => call.split(" ")[0] === program && programs.includes(from));
+      const isChecker = Object.entries(NODE_CHECKERS).some(([program, from]) => call.split(" ")[0] === program && programs.has(from));
       return isChecker ? `${{ npm: "npx", bun: "bunx" }[name] ?? name} ${call}` : undefined;
     });
     const formatters = ["format:write", "format:fix", "prettier:write", "prettier:fix", "format", "fmt"];
@@ -149,6 +149,7 @@ function nodeManager(root: ProjectFolder): { name: string; install: string; test
   return { name, install: `${name} install${isLocked ? frozen : ""}`, testAll, lock: isLocked && `${name} install${onlyLock}` };
 }
 
+const PYTHON_CHECKERS = ["mypy", "pyright", "ruff", "flake8", "pylint", "black"];
 /** Version 1 of Poetry upgrades all packages without this option, and version 2 rejects it. */
 const POETRY_LOCK = "(poetry lock --no-update || poetry lock)";
 
@@ -163,8 +164,13 @@ const python: Ecosystem = {
     const others = first(folder, { "manage.py": "manage.py test", "tests/__init__.py": "-m unittest" });
     const test = usesPytest ? "-m pytest" : others;
     const call = (command: string | undefined) => command && pythonTool(root, prefix, command);
+    const programOf = (command: string) => command.split(" ", 1)[0] ?? "";
+    // Each program is looked up once, because that searches all manifests.
+    const called = new Set(folder.ci.map(programOf));
+    const installed = PYTHON_CHECKERS.filter((program) => called.has(program) && call(program));
+    const usable = folder.ci.filter((command) => installed.includes(programOf(command)));
     const checkers = [/^(?:mypy|pyright)\b/, /^(?:ruff check|flake8|pylint)\b/, /^(?:ruff format|black)\b.* --check/];
-    const [types, linter, format] = checkers.map((pattern) => folder.ci.find((command) => pattern.test(command) && call(command)));
+    const [types, linter, format] = checkers.map((pattern) => usable.find((command) => pattern.test(command)));
     const locks = { "uv.lock": "uv lock", "pdm.lock": "pdm lock --update-reuse", "poetry.lock": POETRY_LOCK };
     return {
       install,
