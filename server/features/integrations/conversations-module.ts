@@ -23,11 +23,11 @@ interface Needs {
 export function conversationsModule({ storage, platform, config, logger, now }: ModuleContext, needs: Needs): Module {
   const { catalogues, accessChanges } = needs.sessions;
   const { members } = needs.people;
-  const { configStore, hasProject } = needs.settings;
+  const { defaultAgent, hasProject } = needs.settings;
   const { service: integrations } = needs.integrations;
   const { proposals } = needs.repositories;
   const { publicUrl, integrationNetworks } = config;
-  const parts = { ...needs.sessions, configStore, hasProject, storage, members, integrations, proposals, publicUrl, logger, now };
+  const parts = { ...needs.sessions, defaultAgent, hasProject, storage, members, integrations, proposals, publicUrl, logger, now };
   const check = new SettingsCheck({ catalogues, hasProject, members, platform, storage });
   const services = [new SlackIntegration(parts, check, integrationNetworks), new LinearIntegration(parts, check, integrationNetworks)];
   for (const service of services) integrations.add(service);

@@ -13,6 +13,8 @@ export interface RecordPlaces {
 
 /** Number of records that are read at once; they must fit into one response of the store. */
 const READ_TOGETHER = 64;
+/** Number of records in each page that `allRecords` reads. */
+const PAGE = 200;
 /** Value of index entries. */
 const LISTED = true;
 
@@ -38,6 +40,18 @@ export async function listRecords(
     records.push(...some.filter((entry) => entry !== null));
   }
   return { records, nextCursor };
+}
+
+/** Reads all records of a kind, sorted by ID. @throws GatewayError CONFIG_UNAVAILABLE */
+export async function allRecords(tenant: TenantConfiguration, places: RecordPlaces): Promise<Entry[]> {
+  const all: Entry[] = [];
+  let cursor: string | undefined;
+  do {
+    const { records, nextCursor } = await listRecords(tenant, places, PAGE, cursor);
+    all.push(...records);
+    cursor = nextCursor ?? undefined;
+  } while (cursor !== undefined);
+  return all;
 }
 
 /**

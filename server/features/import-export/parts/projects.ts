@@ -3,13 +3,11 @@ import type { Project } from "../../../../generated/gateway/types.ts";
 import { canonicalId, requirePermission } from "../../../core/request/authorize.ts";
 import { omitUndefined } from "../../../core/util/objects.ts";
 import { storeActor } from "../../settings/config-caller.ts";
-import { listRecords, readRecord, writeRecord } from "../../settings/indexed-records.ts";
+import { allRecords, readRecord, writeRecord } from "../../settings/indexed-records.ts";
 import { projectPlaces } from "../../settings/projects/projects-operations.ts";
 import { storedProject } from "../../settings/projects/stored-project.ts";
 import { TransferError } from "../transfer-error.ts";
 import { type ArchivePart, isInCatalogue } from "./archive-part.ts";
-
-const PAGE = 200;
 
 export const projects: ArchivePart<"projects"> = {
   name: "projects",
@@ -19,12 +17,9 @@ export const projects: ArchivePart<"projects"> = {
     if (!(await configStore.mayHaveEntries())) return [];
     const tenant = await configStore.tenant(tenantId);
     const found: Project[] = [];
-    let cursor: string | undefined;
-    do {
-      const { records, nextCursor } = await listRecords(tenant, projectPlaces(membership), PAGE, cursor);
-      for (const entry of records) found.push(known((await storedProject(tenant, tenantId, entry, githubRepositories)).project));
-      cursor = nextCursor ?? undefined;
-    } while (cursor !== undefined);
+    for (const entry of await allRecords(tenant, projectPlaces(membership))) {
+      found.push(known((await storedProject(tenant, tenantId, entry, githubRepositories)).project));
+    }
     return found;
   },
 

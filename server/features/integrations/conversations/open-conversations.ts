@@ -9,7 +9,6 @@ import type { SessionsService } from "../../../sessions/api/sessions-service.ts"
 import type { OwnerCalls } from "../../../sessions/directory/owner-calls.ts";
 import type { Broadcaster } from "../../../sessions/log/broadcaster.ts";
 import { deletedProject } from "../../settings/projects/project-checks.ts";
-import { projectAgent } from "../../settings/projects/project-defaults.ts";
 import type { Settings } from "../../settings/settings-module.ts";
 import type { IntegrationsService } from "../integrations-service.ts";
 import { type Channel, RejectedError } from "./channel.ts";
@@ -19,7 +18,9 @@ import { Participants } from "./participants.ts";
 import { ThreadFollowers } from "./thread-followers.ts";
 
 /** Parts of the gateway that conversations use. */
-export interface ConversationParts extends Pick<ModuleContext, "storage" | "logger" | "now">, Pick<Settings, "configStore" | "hasProject"> {
+export interface ConversationParts
+  extends Pick<ModuleContext, "storage" | "logger" | "now">,
+    Pick<Settings, "defaultAgent" | "hasProject"> {
   readonly members: MemberDirectory;
   readonly owners: OwnerCalls;
   readonly broadcaster: Broadcaster;
@@ -60,7 +61,7 @@ export function openConversations(
   const { agentType, projectId } = settings;
   const agentOf = async () => {
     if (projectId !== undefined && !(await parts.hasProject(tenantId, projectId))) throw deletedProject("integration");
-    const ofProject = projectId === undefined ? undefined : await projectAgent(parts.configStore, tenantId, projectId);
+    const ofProject = projectId === undefined ? undefined : await parts.defaultAgent(tenantId, projectId);
     return agentType ?? ofProject ?? (await catalogues.of(tenantId)).defaultType();
   };
   return new Conversations({

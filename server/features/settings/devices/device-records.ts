@@ -1,10 +1,8 @@
 import type { Entry } from "#concordance-client";
 import type { Device } from "../../../../generated/gateway/types.ts";
-import { listRecords, type RecordPlaces } from "../indexed-records.ts";
+import { allRecords, type RecordPlaces } from "../indexed-records.ts";
 import { deviceNamespace, devicesNamespace } from "../namespaces.ts";
 import type { TenantConfiguration } from "../tenant-configuration.ts";
-
-const PAGE = 200;
 
 /** Returns where the devices of a user are stored. */
 export function devicePlaces({ tenantId, userId }: { readonly tenantId: string; readonly userId: string }): RecordPlaces {
@@ -22,12 +20,5 @@ export function toDevice({ value }: Entry): Device {
 
 /** Returns all devices of a user with the versions of their entries. @throws GatewayError CONFIG_UNAVAILABLE */
 export async function allDevices(tenant: TenantConfiguration, places: RecordPlaces): Promise<{ device: Device; version: number }[]> {
-  const found: { device: Device; version: number }[] = [];
-  let cursor: string | undefined;
-  do {
-    const { records, nextCursor } = await listRecords(tenant, places, PAGE, cursor);
-    found.push(...records.map((entry) => ({ device: toDevice(entry), version: entry.version })));
-    cursor = nextCursor ?? undefined;
-  } while (cursor !== undefined);
-  return found;
+  return (await allRecords(tenant, places)).map((entry) => ({ device: toDevice(entry), version: entry.version }));
 }

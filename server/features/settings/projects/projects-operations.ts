@@ -13,7 +13,7 @@ import { type Approvers, modeChoices } from "../../../sessions/approvers.ts";
 import { chosenSource } from "../../../sessions/session-repositories.ts";
 import { storeActor } from "../config-caller.ts";
 import type { ConfigStore } from "../config-store.ts";
-import { listRecords, type RecordPlaces, readRecord, removeRecord, writeRecord } from "../indexed-records.ts";
+import { allRecords, listRecords, type RecordPlaces, readRecord, removeRecord, writeRecord } from "../indexed-records.ts";
 import { projectNamespace, projectsNamespace } from "../namespaces.ts";
 import type { TenantConfiguration } from "../tenant-configuration.ts";
 import { type ProjectRepositories, storedProject } from "./stored-project.ts";
@@ -24,8 +24,6 @@ export interface ProjectsOperationsOptions extends Pick<ModuleContext, "modules"
   readonly approvers: Pick<Approvers, "admit">;
   readonly repositories: ProjectRepositories;
 }
-
-const PAGE_SIZE = 100;
 
 /** `/api/v1/projects` */
 export class ProjectsOperations implements rest.ProjectsOperations<Call> {
@@ -109,13 +107,7 @@ export class ProjectsOperations implements rest.ProjectsOperations<Call> {
   async dependents(tenantId: string): Promise<Dependent[]> {
     const tenant = await this.#options.store.existing(tenantId);
     if (tenant === null) return [];
-    const projects: Project[] = [];
-    let cursor: string | undefined;
-    do {
-      const { records, nextCursor } = await listRecords(tenant, projectPlaces({ tenantId }), PAGE_SIZE, cursor);
-      projects.push(...records.map(({ value }) => value as Project));
-      cursor = nextCursor ?? undefined;
-    } while (cursor !== undefined);
+    const projects = (await allRecords(tenant, projectPlaces({ tenantId }))).map(({ value }) => value as Project);
     return projects.map(({ name, agentType, source }) => ({
       kind: "project",
       name,

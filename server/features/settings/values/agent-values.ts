@@ -12,7 +12,7 @@ const TOO_LARGE = `The values exceed ${LIMITS.valueBytes} bytes together. Read t
 export async function readForAgent(store: ConfigStore, tenantId: string, sessionId: string, key: string | null): Promise<ConfigResponse> {
   const namespace = sessionNamespace(tenantId, sessionId);
   try {
-    const tenant = (await store.mayHaveEntries()) ? await store.tenant(tenantId) : null;
+    const tenant = await store.existing(tenantId);
     if (key === null) {
       const entries = (await tenant?.contents(namespace, LIMITS.valueBytes))?.entries ?? [];
       const values = entries.filter((entry) => !isOwnKey("session", entry.key)).map((entry) => [entry.key, entry.value]);

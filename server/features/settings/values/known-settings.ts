@@ -10,7 +10,7 @@ import type { KnownEntry } from "../entry-cache.ts";
 import { preferencesNamespace, settingsNamespace } from "../namespaces.ts";
 
 /** A setting of the tenant that the gateway itself uses. */
-interface KnownSetting<Value> {
+export interface KnownSetting<Value> {
   readonly key: string;
   /** Description of the valid values, for errors. */
   readonly form: string;
