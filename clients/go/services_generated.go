@@ -4046,7 +4046,7 @@ func (s *PairedDevicesService) ListAll(ctx context.Context, params PairedDevices
 //
 //   - the turns that it has sent, steered or edited, also queued ones
 //   - the terminals that it has opened or typed into
-//   - its landings, reviews, comparisons, automatic merges and runs of automations
+//   - its landings, reviews, comparisons, automatic merges and runs of automations, also runs whose step it has approved
 //
 // The automations that it has created, changed or resumed are paused, and their runs are cancelled.
 //

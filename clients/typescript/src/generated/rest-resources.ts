@@ -8309,7 +8309,7 @@ export class PairedDevicesRest {
    * Revokes a paired device. Closes its connections, ends its push messages, and stops what it has started:
    * - the turns that it has sent, steered or edited, also queued ones
    * - the terminals that it has opened or typed into
-   * - its landings, reviews, comparisons, automatic merges and runs of automations
+   * - its landings, reviews, comparisons, automatic merges and runs of automations, also runs whose step it has approved
    *
    * The automations that it has created, changed or resumed are paused, and their runs are cancelled.
    *

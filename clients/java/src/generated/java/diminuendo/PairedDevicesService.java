@@ -51,7 +51,7 @@ public final class PairedDevicesService {
    * <ul>
    * <li>the turns that it has sent, steered or edited, also queued ones
    * <li>the terminals that it has opened or typed into
-   * <li>its landings, reviews, comparisons, automatic merges and runs of automations
+   * <li>its landings, reviews, comparisons, automatic merges and runs of automations, also runs whose step it has approved
    * </ul>
    * <p>The automations that it has created, changed or resumed are paused, and their runs are cancelled.
    * <p><code>DELETE /api/v1/paired-devices/{pairedDeviceId}</code>.
