@@ -53,6 +53,42 @@ test("a command is routine only in the top folder, and without further rights", 
   }
 });
 
+test.each([
+  ["npm run test", "npm test 2>&1 | tail", true],
+  ["npm test", "npm run test", true],
+  ["pnpm run test && pnpm run types", "pnpm test && pnpm run types", true],
+  ["yarn run test", "yarn test", true],
+  ["bun run test", "bun test", false],
+  ["npm run test", "pnpm test", false],
+  ["npm run test", "npm test -- a", false],
+  ["npm run publish", "npm publish", false],
+])("with %j accepted, whether %j is routine: %s", async (accepted, command, expected) => {
+  expect(await isRoutine(askToRun(command, "Always"), { workspace: "/one", commands: [accepted], hooksPath: null })).toBe(expected);
+});
+
+test("a command of Gemini CLI, which reports no input, is routine under the same rules", async () => {
+  const once = { optionId: "proceed_once", name: "Allow", kind: "allow_once" } as const;
+  const always = { optionId: "proceed_always", name: "Allow for this session", kind: "allow_always" } as const;
+  const request = { toolCallId: "run_shell_command__1", title: "npm test", kind: "execute", options: [always, once] } as const;
+  const asks = (text: string, fields: Partial<AgentPermission> = {}) =>
+    isRoutine(
+      { ...request, options: [...request.options], content: [{ type: "text", text }], ...fields },
+      { workspace: "/one", commands: COMMANDS, hooksPath: null },
+    );
+  const atTop = "[current working directory /one] (Run the tests (all))";
+
+  for (const note of [atTop, "[current working directory /one]", "[in .] (Test)", "[in /one]"]) expect(await asks(note), note).toBe(true);
+  expect(await asks(atTop, { title: "git status --short" })).toBe(true);
+  for (const note of ["", "[in web]", "[current working directory /two]", "[in .] (a] (Test)", "[in .] (a) [background]"]) {
+    expect(await asks(note), note).toBe(false);
+  }
+  const others: Partial<AgentPermission>[] = [
+    ...[{ title: "npm test && rm a" }, { toolCallId: "mcp_tool__1" }, { options: [once] }, { content: [] }],
+    { input: { command: "rm a" } },
+  ];
+  for (const fields of others) expect(await asks(atTop, fields), JSON.stringify(fields)).toBe(false);
+});
+
 test("only edits of ordinary files in the working tree are routine", async () => {
   const folder = await temporaryFolder();
   const workspace = join(folder, "workspace");

@@ -23,6 +23,8 @@ export interface RoutineScope {
 const ROOT_FOLDER = /^\.\/?$/;
 /** Entries with the data of git or the settings of an agent, in any folder. */
 const RESERVED = [".git", ".agents", ...ALL_ENTRIES.map((entry) => entry.replace(/^\//, ""))];
+/** Package managers whose `test` is short for `run test`. That of Bun is another program. */
+const SHORT_TEST_MANAGERS = ["npm", "pnpm", "yarn"];
 /** Maximum number of paths in a request. A longer list may have been truncated. */
 const MAX_PATHS = 100;
 
@@ -38,11 +40,18 @@ export async function isRoutine(request: AgentPermission, scope: RoutineScope): 
 
 function isRoutineLine(line: string, accepted: readonly string[]): boolean {
   if (accepted.some((command) => command.trim() === line)) return true;
-  const commands = essentialCommands(line);
+  const commands = essentialCommands(line).map(withShortTest);
   if (commands.length === 0 || commands.some(({ operator }) => operator === "|")) return false;
   const isAccepted = ([first, ...rest]: readonly SimpleCommand[]) =>
-    accepted.some((command) => isDeepStrictEqual(simpleCommands(command), [{ ...first, operator: "" }, ...rest]));
+    accepted.some((command) => isDeepStrictEqual(simpleCommands(command).map(withShortTest), [{ ...first, operator: "" }, ...rest]));
   return isAccepted(commands) || commands.every((command) => isReadingGit(command.words) || isAccepted([command]));
+}
+
+/** Writes `npm run test` as `npm test`, so that both spellings count as the same command. */
+function withShortTest(command: SimpleCommand): SimpleCommand {
+  const [program = "", verb, script, ...rest] = command.words;
+  const isLong = SHORT_TEST_MANAGERS.includes(program) && verb === "run" && script === "test";
+  return isLong ? { ...command, words: [program, script, ...rest] } : command;
 }
 
 /** Returns the commands of a line without those that shorten output or change to the workspace. */

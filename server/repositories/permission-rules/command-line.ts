@@ -17,6 +17,8 @@ const MAX_LINE = 2000;
 const PLAIN_FIELDS: readonly string[] = ["command", "cwd", "description", "timeout", "run_in_background"];
 /** The next operator or word of a command line. There is none for redirections, substitutions, variables, escapes and comments. */
 const TOKEN = /[ \t]*(?:(&&|\|\||[;|\n])|2>&1(?=[\s;|&]|$)|((?:[\p{L}\p{N}_@%+=:,./*?~^-]|'[^']*(?<!\\)'|"[^"$`\\!]*")+))/uy;
+/** Gemini CLI's note on a command, with its folder. The model chooses the folder and the description, so a further `]` is ambiguous. */
+const GEMINI_NOTE = /^\[(?:current working directory|in) ([^\]]*)\](?: \([^\]]*\))?$/;
 export const RELATIVE_FOLDER = /^(?![/-]|.*\.\.)[\w@./-]+$/;
 /** Commands that only shorten their input. */
 export const FILTER = /^(?:(?:head|tail|wc)(?: -[nlc]| -?\d+)*|grep(?: -[iEFvcn]+| -[ABC] ?\d+)* (?:\w+|'[^'-][^']*'|"[^"-][^"]*"))$/;
@@ -26,12 +28,22 @@ export const FILTER = /^(?:(?:head|tail|wc)(?: -[nlc]| -?\d+)*|grep(?: -[iEFvcn]
  *
  * @param folders the permitted working directories, relative to the workspace
  */
-export function plainCommand({ kind, input }: AgentPermission, workspace: string, folders = RELATIVE_FOLDER): string | null {
-  if (kind !== "execute" || !isRecord(input)) return null;
+export function plainCommand(request: AgentPermission, workspace: string, folders = RELATIVE_FOLDER): string | null {
+  const input = request.input ?? geminiInput(request);
+  if (request.kind !== "execute" || !isRecord(input)) return null;
   const { command, cwd = "." } = input;
   const isPlain = Object.entries(input).every(([name, value]) => PLAIN_FIELDS.includes(name) || value === false);
   const isInside = typeof cwd === "string" && folders.test(portable(cwd, workspace));
   return isPlain && isInside && typeof command === "string" ? portable(command, workspace).trim() : null;
+}
+
+/** Returns the input of a command of Gemini CLI, which reports only a title and a note; null for any other request. */
+function geminiInput({ toolCallId, title, content = [], options }: AgentPermission): { command: string; cwd: string } | null {
+  // A request to widen Gemini's own sandbox differs only in that it lacks this option.
+  const isCommand = toolCallId?.startsWith("run_shell_command") && options.some(({ optionId }) => optionId === "proceed_always");
+  const [note, ...others] = content;
+  const cwd = isCommand && note?.type === "text" && others.length === 0 ? GEMINI_NOTE.exec(note.text)?.[1] : undefined;
+  return cwd === undefined ? null : { command: title, cwd };
 }
 
 /** Splits a command line into its simple commands. Returns none if it has any other syntax, whose effect is not evident. */
