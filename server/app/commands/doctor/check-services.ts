@@ -30,14 +30,15 @@ export async function checkStore({ concordance }: Pick<Config, "concordance">): 
 }
 
 /** Configuration of how people sign in. */
-type SignInConfig = Pick<Config, "devMode" | "authUrl" | "jwksUrl" | "namedIssuers" | "builtinIdentity">;
+type SignInConfig = Pick<Config, "devMode" | "checksUser" | "authUrl" | "jwksUrl" | "namedIssuers" | "builtinIdentity">;
 
 /** Checks whether the keys of each token issuer can be fetched. Without another issuer than the gateway, there is nothing to check. */
-export async function checkIssuers({ devMode, authUrl, jwksUrl, namedIssuers, builtinIdentity }: SignInConfig): Promise<Finding[]> {
+export async function checkIssuers(config: SignInConfig): Promise<Finding[]> {
+  const { devMode, checksUser, authUrl, jwksUrl, namedIssuers, builtinIdentity } = config;
   if (devMode || authUrl === null) {
     const message =
       builtinIdentity === null
-        ? "Development mode: everyone on this machine is the owner, without a token."
+        ? `Development mode: ${checksUser ? "only your system user" : "everyone on this machine"} is the owner, without a token.`
         : `People have their accounts at the gateway, and sign in at ${builtinIdentity.publicUrl}.`;
     return [{ check: "sign-in", status: "ok", message }];
   }

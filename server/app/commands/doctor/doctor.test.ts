@@ -101,14 +101,16 @@ test("a store or an issuer that cannot be reached is named", async () => {
     status: "warning",
     message: expect.stringContaining(address),
   });
-  expect(await checkIssuers({ devMode: true, authUrl: null, jwksUrl: null, namedIssuers: [], builtinIdentity: null })).toMatchObject([
-    { status: "ok" },
-  ]);
+  const withoutIssuer = { authUrl: null, jwksUrl: null, namedIssuers: [], builtinIdentity: null };
+  const inDevMode = (checksUser: boolean) => checkIssuers({ ...withoutIssuer, devMode: true, checksUser });
+  expect(await inDevMode(true)).toMatchObject([{ status: "ok", message: expect.stringContaining("only your system user") }]);
+  expect(await inDevMode(false)).toMatchObject([{ status: "ok", message: expect.stringContaining("everyone on this machine") }]);
   const builtinIdentity = { publicUrl: "https://agents.example.com", smtpUrl: null, isOpen: false, providerNetworks: [], mailFrom: "" };
-  const own = await checkIssuers({ devMode: false, authUrl: null, jwksUrl: null, namedIssuers: [], builtinIdentity });
+  const own = await checkIssuers({ ...withoutIssuer, devMode: false, checksUser: false, builtinIdentity });
   expect(own).toMatchObject([{ status: "ok", message: expect.stringContaining(builtinIdentity.publicUrl) }]);
   const issuer = await checkIssuers({
     devMode: false,
+    checksUser: false,
     authUrl: `http://${address}`,
     jwksUrl: null,
     namedIssuers: [],
