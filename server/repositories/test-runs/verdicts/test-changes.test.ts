@@ -33,6 +33,28 @@ test.each<[string, string | null, string | null, string, string[]?, string[]?]>(
   expect(testChanges([{ path: "t", oldText, newText }])).toEqual([{ path: "t", change, removedTests, skippedTests }]);
 });
 
+test.each([
+  ["t", 'import t from "node:test";'],
+  ["check", 'import check, { mock } from "node:test";'],
+  ["check", "const check = require('ava');"],
+  ["xcheck", 'import {\n  expect,\n  it as xcheck,\n} from "vitest";'],
+  ["fixtureTest", 'import { test as base } from "@playwright/test";\nconst fixtureTest = base.extend({});'],
+])("a test that is declared with %s can be removed and skipped", (name, declaration) => {
+  const change = (newText: string) => {
+    const renamed = (text: string) => `${declaration}\n${text.replaceAll(/^test/gm, name)}`;
+    return testChanges([{ path: "t", oldText: renamed(A + B), newText: renamed(newText) }])[0];
+  };
+  expect(change(B)).toMatchObject({ removedTests: ["a"], skippedTests: [] });
+  expect(change(A.replace("test", "test.skip") + B)).toMatchObject({ removedTests: [], skippedTests: ["a"] });
+  expect(change(A.replace("{", '{\n  t.skip("Later.");') + B)).toMatchObject({ removedTests: [], skippedTests: ["a"] });
+});
+
+test("a call of another function with a text is not a test", () => {
+  const imports = 'import t from "./translate.js";\nconst user = schema.extend({});\n';
+  const oldText = `${imports}t("Hello");\nuser("Ada");\n${A}`;
+  expect(testChanges([{ path: "t", oldText, newText: imports + A }])).toMatchObject([{ removedTests: [] }]);
+});
+
 test("moved tests are not removed", () => {
   expect(
     testChanges([

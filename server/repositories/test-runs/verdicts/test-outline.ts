@@ -25,6 +25,13 @@ interface Block {
 
 const CALL =
   /^(?:await )?(?:t\.|Deno\.|RSpec\.)?[xf]?(?:it|test|specify|describe|context|suite|Run|TEST_CASE)(?:\.(?:skip|only|todo|fixme|fails|failing|each|for|skipIf|runIf|concurrent|serial|sequential|describe))*(?:\(|`|<| ["'A-Z])/;
+/** Declarations that give the function `test` of JavaScript another name. */
+const RENAMED_TEST = [
+  /\b(?:test|it) as (\w+)/,
+  /^import (\w+)(?:, \{[^}]*\})? from ["'](?:node:test|ava|tape)["']/,
+  /^(?:const|let|var) (\w+) = require\(["'](?:node:test|ava|tape)["']\)/,
+];
+const EXTENDED_TEST = /^(?:export )?const (\w+) = (\w+)\.extend\b/;
 const GROUP = /^[\w.]*(?:describe|context|suite)\b/;
 const CLASS = /^(?:\w+ ){0,3}(?:class|mod) \w/;
 const TITLE = /^[^("'`]*\(?\s*(["'`])((?:\\.|(?!\1)[^\\])*)\1/;
@@ -58,9 +65,21 @@ function callTitle(lines: readonly string[], index: number): string | null {
   return (hasTable ? TITLE_AFTER_TABLE : TITLE).exec(lines.slice(index, index + (hasTable ? 60 : 2)).join(""))?.[2] ?? null;
 }
 
+/** Returns the names under which a file calls the function `test`. */
+function testFunctions(heads: readonly string[]): Set<string> {
+  const names = new Set(["test", "it"]);
+  for (const head of heads) {
+    const [, extended, original = ""] = EXTENDED_TEST.exec(head) ?? [];
+    const name = names.has(original) ? extended : RENAMED_TEST.map((pattern) => pattern.exec(head)?.[1]).find(Boolean);
+    if (name !== undefined) names.add(name);
+  }
+  return names;
+}
+
 export function testOutline(text: string | null): TestOutline {
   const lines = codeLines(text);
   const heads = lines.map((line) => line.trimStart().slice(0, MAX_LINE_LENGTH));
+  const functions = testFunctions(heads);
   const file: Block = { name: null, indent: -1, body: [], isSkipped: false, isFocused: false };
   const blocks: Block[] = [];
   const open: Block[] = [];
@@ -72,16 +91,18 @@ export function testOutline(text: string | null): TestOutline {
     while ((open.at(-1) ?? file).indent >= indent + Number(continues)) open.pop();
     const parent = open.at(-1) ?? file;
     if (ATTRIBUTE.test(head)) attributes = (attributes + head).slice(-MAX_LINE_LENGTH);
-    const isCall = CALL.test(head);
-    const isGroup = isCall ? GROUP.test(head) : CLASS.test(head);
+    // Within a test, a name such as `t` is its context.
+    const call = parent.name === null && !CALL.test(head) ? head.replace(/^\w+/, (word) => (functions.has(word) ? "test" : word)) : head;
+    const isCall = CALL.test(call);
+    const isGroup = isCall ? GROUP.test(call) : CLASS.test(head);
     const name = isGroup ? null : isCall ? callTitle(heads, index) : declaredName(head, attributes);
     if (isGroup || name !== null) {
       const block: Block = {
         name,
         indent,
         body: name === null ? parent.body : [line.replace(name, "")],
-        isSkipped: parent.isSkipped || SKIP_ATTRIBUTE.test(attributes) || (isCall && SKIP_CALL.test(head)) || SKIP_STATEMENT.test(head),
-        isFocused: parent.isFocused || (isCall && /^f|^[\w.]*\.only/.test(head)),
+        isSkipped: parent.isSkipped || SKIP_ATTRIBUTE.test(attributes) || (isCall && SKIP_CALL.test(call)) || SKIP_STATEMENT.test(head),
+        isFocused: parent.isFocused || (isCall && /^f|^[\w.]*\.only/.test(call)),
       };
       blocks.push(block);
       open.push(block);
