@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Landing, NewLanding, NewSession, RestClient } from "#sdk";
-import { startPlan, stopJob } from "./job-plan.ts";
+import { jobsOfPlan, startPlan, stopJob } from "./job-plan.ts";
 import { planTerms } from "./job-terms.ts";
 
 const task = (name: string, ...after: string[]) => ({ name, prompt: `Do ${name}.`, after });
@@ -8,6 +8,7 @@ const PLAN = { name: "Job", tasks: [task("a"), task("b", "a"), task("c", "a", "b
 const AGENTS = [
   { agentType: "paid", title: "Paid", pricing: { reserve: "0.5" } },
   { agentType: "free", title: "Free" },
+  { agentType: "local", title: "Local" },
 ];
 
 /** A gateway with the planning session `s`. `failures` has the prompts whose next landing is rejected. */
@@ -69,6 +70,14 @@ test("an agent without a price has no cost limit, and rejects one", async () => 
   const { landing, rows } = await planTerms(rest, "s", PLAN, { reviewer: "free" });
   expect([landing.maxCost, rows.at(-1)?.value]).toEqual([undefined, expect.stringContaining("Free has no price")]);
   await expect(planTerms(rest, "s", PLAN, { reviewer: "free", maxCost: "1" })).rejects.toThrow("Free has no price");
+  const two = await planTerms(gateway({ agentType: "local" }).rest, "s", PLAN, { reviewer: "free" });
+  expect(two.rows.at(-1)?.value).toContain("Local, Free have no price");
+});
+
+test("the name of a plan finds its jobs, and no others", async () => {
+  const { rest } = gateway();
+  const { job } = await startPlan(rest, PLAN, await planTerms(rest, "s", PLAN, {}));
+  expect(jobsOfPlan([job, "Job two 0a9405", "Jobs 0a9405", "Job two"], PLAN.name)).toEqual([job]);
 });
 
 test("a way that the repository lacks fails before the approval", () =>

@@ -6,6 +6,9 @@ import { isOpenLanding, latestLandings } from "./landing.ts";
 
 export type { TaskPlan };
 
+/** Number of characters after the name of a plan that make the name of its job unique. */
+const JOB_DIGEST_LENGTH = 6;
+
 /** The start of a plan has failed. Starting the same plan again creates only the tasks that are missing. */
 export class PlanStartError extends Error {
   readonly job: string;
@@ -76,10 +79,15 @@ export async function stopJob(rest: RestClient, job: string): Promise<void> {
   if (failures.length > 0) throw failures[0];
 }
 
+/** Returns the jobs that were started from a plan with this name. Pure. */
+export function jobsOfPlan(jobs: readonly string[], planName: string): string[] {
+  return jobs.filter((job) => job.slice(0, -JOB_DIGEST_LENGTH) === `${planName} `);
+}
+
 /** Derives the name of a job from its plan, so that a repeated start finds it. A job that has ended or was stopped keeps its name. */
 async function findJob(rest: RestClient, plan: TaskPlan, sessionId: string): Promise<{ job: string; existing: Landing[] }> {
   for (let attempt = 0; ; attempt++) {
-    const job = `${plan.name} ${digest([sessionId, plan, attempt]).slice(-6)}`;
+    const job = `${plan.name} ${digest([sessionId, plan, attempt]).slice(-JOB_DIGEST_LENGTH)}`;
     const existing = await jobLandings(rest, job);
     const isIncomplete = existing.length < plan.tasks.length && existing.every(({ state }) => state !== "stopped");
     if (isIncomplete || existing.some(isOpenLanding)) return { job, existing };

@@ -88,6 +88,7 @@ export async function planTerms(rest: RestClient, sessionId: string, plan: TaskP
   if (way !== undefined && offered?.includes(way) === false)
     throw new PlanError(`The tasks cannot land by the way ${way}. The repository offers: ${offered.join(", ")}.`);
   const reviewers = listed(tasks.flatMap(({ reviewer }) => reviewer.map(({ title }) => title)));
+  const unpriced = new Set(involved.filter((agent) => !isPriced(agent)).map(({ title }) => title));
   const rows = {
     "Lands in": `${listed(tasks.map(({ target }) => target))}${way === undefined ? "" : `, ${WAYS[way]}`}`,
     Agent: listed(
@@ -98,7 +99,7 @@ export async function planTerms(rest: RestClient, sessionId: string, plan: TaskP
     Limits: limitsText(landing),
     Cost:
       maxCost === undefined
-        ? `No limit, because ${listed(involved.filter((agent) => !isPriced(agent)).map(({ title }) => title))} has no price. Only repairs and time are limited.`
+        ? `No limit, because ${listed([...unpriced])} ${unpriced.size === 1 ? "has" : "have"} no price. Only repairs and time are limited.`
         : `At most ${creditText(multiplied(maxCost, tasks.length))} in total.`,
   };
   const hasUnlanded = source.includeUncommitted || ((changes?.files ?? 0) > 0 && session.landing?.state !== "landed");

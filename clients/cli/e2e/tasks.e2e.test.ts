@@ -63,5 +63,6 @@ test("a plan starts only once it is valid and confirmed, and its view ends behin
   expect(ended.output).toContain("2 of 4 landed. 1 is held. 1 waits behind a held task.");
   expect(ended).toMatchObject({ code: 5, errors: expect.stringContaining("Continue its task with: diminuendo landings approve") });
   expect(await run("landings", "follow")).toMatchObject({ code: 5, output: ended.output });
+  expect(await run("landings", "follow", PLAN.name)).toMatchObject({ code: 5, output: ended.output });
   expect(await run("landings", "stop-all", job)).toMatchObject({ code: 0, output: expect.stringContaining("2 were stopped.") });
 }, 120_000);

@@ -1,6 +1,6 @@
 import type { Landing, NewLanding, RestClient } from "#sdk";
 import { collect } from "../../../shared/collect.ts";
-import { jobLandings, stopJob } from "../../../shared/job-plan.ts";
+import { jobLandings, jobsOfPlan, stopJob } from "../../../shared/job-plan.ts";
 import { isOpenLanding } from "../../../shared/landing.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
@@ -70,7 +70,7 @@ export const COMMANDS = [
     example: "diminuendo landings follow refunds",
     arguments: [{ ...JOB, isOptional: true }],
     async run({ args: [job], rest, gateway }) {
-      const landings = job === "" ? await currentLandings(rest) : await existingJob(rest, job);
+      const landings = job === "" ? await currentLandings(rest) : await jobLandings(rest, await resolveJob(rest, job));
       return landings.length === 0 ? landingsResult([]) : followLandings({ rest, gateway }, landings, { showsTable: true });
     },
   }),
@@ -156,9 +156,10 @@ export const COMMANDS = [
     details: "It exits with 5 if a merge was sent already, and its result is not known yet.",
     example: "diminuendo landings stop-all refunds",
     arguments: [JOB],
-    async run({ args: [job], rest }) {
+    async run({ args: [name], rest }) {
+      const job = await resolveJob(rest, name);
       await stopJob(rest, job);
-      const landings = await existingJob(rest, job);
+      const landings = await jobLandings(rest, job);
       return { ...landingsResult(landings), exitCode: landings.some(isOpenLanding) ? EXIT.unfinished : EXIT.done };
     },
   }),
@@ -175,11 +176,13 @@ function stopNote({ sessionId, state, message, discardId }: Landing): string {
   return ["The landing has ended without a merge.", state === "stopped" && harmless(message ?? ""), restore].filter(Boolean).join("\n");
 }
 
-async function existingJob(rest: RestClient, job: string): Promise<Landing[]> {
-  const landings = await jobLandings(rest, job);
-  if (landings.length > 0) return landings;
-  const known = new Set((await collect(rest.landings.list({ limit: 100 }), 100)).flatMap((each) => each.job ?? []));
-  throw new CommandError(`No job is named "${job}".${known.size === 0 ? "" : ` The latest ones are:\n  ${[...known].join("\n  ")}`}`);
+/** Returns the name of a job. @param name that name, or the name of its plan if only one of the latest jobs has it */
+async function resolveJob(rest: RestClient, name: string): Promise<string> {
+  if ((await collect(rest.landings.list({ job: name, limit: 1 }), 1)).length > 0) return name;
+  const known = [...new Set((await collect(rest.landings.list({ limit: 100 }), 100)).flatMap((each) => each.job ?? []))];
+  const [job, ...others] = jobsOfPlan(known, name);
+  if (job !== undefined && others.length === 0) return job;
+  throw new CommandError(`No job is named "${name}".${known.length === 0 ? "" : ` The latest ones are:\n  ${known.join("\n  ")}`}`);
 }
 
 /** Returns the open landings, or else the newest one, each with the others of its job. */
