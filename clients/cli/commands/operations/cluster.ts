@@ -10,7 +10,7 @@ export const COMMANDS = [
     about: "migrate the data to this version, without starting a gateway",
     example: "diminuendo migrate --data-dir /var/lib/diminuendo",
     details:
-      "A gateway migrates by itself when it starts. Use this command to do that in a separate step, such as an init container. Give it the gateway's variables, and a data folder that no gateway is using. With DATABASE_URL, it waits up to 30 seconds for that database and migrates it, while the other gateways keep running. Otherwise it migrates the tenants of the folder; each session follows when it is opened. Make a backup first.",
+      "A gateway migrates by itself when it starts. Use this command to do that in a separate step, such as an init container. Give it the gateway's variables, and a data folder that no gateway is using. With DATABASE_URL, it waits up to 30 seconds for that database and migrates it. The other gateways can keep running, unless the upgrade needs a stop; the command then fails and names them. Without DATABASE_URL, it migrates the tenants of the folder; each session follows when it is opened. Make a backup first.",
     options: { ...DATA_DIR_OPTION, ...HELP_OPTION },
     program: () => "server/app/commands/migrate/main",
   }),
