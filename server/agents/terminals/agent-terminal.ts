@@ -54,16 +54,17 @@ export async function startAgentTerminal(
     const own = await ARGUMENTS[conversation.program](conversation, pty.env, launchSettings);
     return { ...pty, args: [...pty.args, program, ...leading, ...args, ...own] };
   };
-  const sandbox = createSandbox({
-    ...options,
-    meter: { admit: async () => () => undefined },
-    extraPart: { adapt, open: async () => undefined, close: async () => undefined },
-    startUnisolated: async (pty) => ProcessGroup.start(await adapt(pty)),
-  });
   const secrets = new SecretValues([
     ...launchSettings.secrets,
     ...Object.entries(env).flatMap(([name, key]) => (isModelKey(name) ? [key, key.slice(-KEY_SUFFIX_LENGTH)] : [])),
   ]);
+  const sandbox = createSandbox({
+    ...options,
+    onSecrets: (tokens) => secrets.add(tokens),
+    meter: { admit: async () => () => undefined },
+    extraPart: { adapt, open: async () => undefined, close: async () => undefined },
+    startUnisolated: async (pty) => ProcessGroup.start(await adapt(pty)),
+  });
   return PtyProcess.start({
     ...{ ...terminal, sandbox, isolation, cwd, command: undefined, banner: conversation.banner },
     env: await withSessionTools({ ...env, ...terminal.env }, cwd, launchSettings),

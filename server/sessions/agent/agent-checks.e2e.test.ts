@@ -1,4 +1,4 @@
-import { readdir } from "node:fs/promises";
+import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { testAgentEntry } from "../../agents/acp/testing/start-test-agent.ts";
@@ -78,4 +78,17 @@ test("an agent that hangs is reported after the timeout", async () => {
     code: "UPSTREAM_TIMEOUT",
     message: expect.stringContaining("not ready within 0.5 s"),
   });
+});
+
+test("the failure of a test quotes no token of the agent's sign-in", async () => {
+  const [home, folder] = [await temporaryFolder(), await temporaryFolder()];
+  await writeFile(join(folder, "token"), "confidential");
+  const script = `console.error("Rejected", fs.readFileSync("${home}/token", "utf8")); process.exit(3)`;
+  const catalogue = new AgentCatalogue({ ends: { runtime: "acp", command: process.execPath, args: ["-e", script] } });
+  const launchSettings = new LaunchSettings();
+  const signIns = [{ path: "token", source: { folder, path: "token" }, isOwn: true }];
+  launchSettings.add(async () => ({ home: { path: home, mounts: [], signIns } }));
+  const layout = new Layout(await temporaryFolder());
+  const checks = new AgentChecks({ catalogues: testCatalogues(catalogue), launchSettings, layout, now: Date.now, logger: testLog() });
+  expect((await checks.check("ends", { tenantId: "acme", userId: "ada" })).message).toContain("Rejected [redacted]");
 });

@@ -85,7 +85,7 @@ export class AgentChecks {
     let sandbox: Sandbox | undefined;
     let freeSlot: (() => void) | undefined;
     let charges: CheckCharges | undefined;
-    let secrets = new SecretValues([]);
+    const secrets = new SecretValues([]);
     let reported: Pick<AgentCheck, "account"> = {};
     const settingsChanged: AgentContext["settingsChanged"] = ({ account }) => {
       reported = account === undefined ? {} : { account: secrets.removeFrom(account) };
@@ -101,7 +101,7 @@ export class AgentChecks {
         trial,
         filesPlaced: async () => undefined,
       });
-      secrets = new SecretValues(collected.secrets);
+      secrets.add(collected.secrets);
       const catalogue = withTrial(await catalogues.of(tenantId, agentType), agentType, trial);
       const launch = { entry: catalogue.entries.get(agentType), launchSettings: collected };
       const { entry, launchSettings: provided } = side === undefined ? launch : await withoutTools(launch);
@@ -113,6 +113,7 @@ export class AgentChecks {
         meter: side?.meter ?? charges?.meter,
         launchSettings: provided,
         workspace,
+        onSecrets: (tokens) => secrets.add(tokens),
         report: (event) => hosts.filter(event),
         withhold: (notice) => {
           hosts.withheld = notice;

@@ -46,6 +46,10 @@ test.each<[string, (context: AgentContext) => unknown]>([
   expectRedacted((receive) => {
     const reports = { settingsChanged: receive, commandsChanged: receive, titleChanged: receive, starting: receive, warn: receive };
     const stores = { memory: { write: receive }, transcripts: { create: receive, append: receive }, keepFile: receive };
-    report(redactedContext(stub({ ...reports, ...stores }), SECRETS));
+    // The tokens of a sign-in become known only when the agent starts.
+    const secrets = new SecretValues([]);
+    const context = redactedContext(stub({ ...reports, ...stores }), secrets);
+    secrets.add([SECRET]);
+    report(context);
   });
 });

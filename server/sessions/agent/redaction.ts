@@ -82,9 +82,8 @@ export class RedactedWriter implements OutputWriter {
   }
 }
 
-/** Removes secrets from everything that an agent reports outside of turns, or stores. */
+/** Removes secrets from everything that an agent reports outside of turns, or stores. Secrets that are added later count too. */
 export function redactedContext(context: AgentContext, secrets: SecretValues): AgentContext {
-  if (secrets.isEmpty) return context;
   const { memory, transcripts } = context;
   return {
     ...context,
