@@ -20,7 +20,7 @@ import type { AccessChanges } from "./access-changes.ts";
 declare module "../../../core/storage/change-notifications.ts" {
   interface ChangeNotifications {
     /** A session has got the access that follows from the session whose attempt it is, or from the removal of a member. */
-    "session.access_inherited": { sessionId: string; access: AccessState; before: Readers; readers: Readers };
+    "session.access_inherited": { sessionId: string; access: Partial<AccessState>; before: Readers; readers: Readers };
   }
 }
 
@@ -151,7 +151,7 @@ export class AttemptAccess {
 }
 
 /** Returns the statement that changes the access of a session, also in the memory of the gateway that owns it. */
-export function storeAccess(before: SessionRecord, access: AccessState): Statement {
+export function storeAccess(before: SessionRecord, access: Partial<AccessState>): Statement {
   const update = { sessionId: before.id, access, before: readersOf(before), readers: readersOf({ ...before, ...access }) };
   return { ...setSessionFields(before.id, access), notification: { type: "session.access_inherited", ...update } };
 }

@@ -29,10 +29,10 @@ export class FormerReaders {
   async exclude(tenantId: string, userIds: readonly string[], actor: Actor): Promise<Statement[]> {
     const statements: Statement[] = [];
     for (const before of await sessionsGrantedTo(this.#storage, tenantId, userIds)) {
-      const { visibility, attemptOf, hasOwnAccess } = before;
       const members = before.members.filter((userId) => !userIds.includes(userId));
-      const excludesCreator = before.excludesCreator || (visibility === "private" && userIds.includes(before.createdBy));
-      const access = { visibility, members, attemptOf, hasOwnAccess, excludesCreator };
+      const excludesCreator = before.excludesCreator || (before.visibility === "private" && userIds.includes(before.createdBy));
+      // Write only these fields, because the session may become private before the statements run.
+      const access = { members, excludesCreator };
       const after = { ...before, ...access };
       // No feature can prevent a removal.
       const following = await this.#accessChanges
