@@ -11,6 +11,14 @@ test("a shutdown continues without a module that does not stop, and logs its nam
   expect(warn).toHaveBeenCalledExactlyOnceWith({ parts: ["slow"] }, expect.any(String));
 });
 
+test("a shutdown continues after a module has failed to stop, and waits for the others", async () => {
+  const [warn, stopped, error] = [vi.fn(), vi.fn(), new Error("The disk is full.")];
+  const failing = { name: "failing", stop: () => Promise.reject(error) };
+  await stopModules([failing, { name: "other", stop: () => new Promise(setImmediate).then(stopped) }], { warn });
+  expect(stopped).toHaveBeenCalledOnce();
+  expect(warn).toHaveBeenCalledExactlyOnceWith({ part: "failing", error }, expect.any(String));
+});
+
 test("a queued turn waits for the next gateway if the turn before it ends while the shutdown waits for jobs", async () => {
   const agents = new ScriptedAgents();
   const first = await startTestGateway({ catalogue: agents.catalogue });

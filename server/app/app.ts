@@ -173,12 +173,16 @@ export async function startApp({ listener, onBuilt, metrics = new Metrics(), now
 
 /**
  * Calls `stop` of each module. A slow one, which for example removes a large folder, continues in the background. If the process exits
- * first, it leaves no more behind than after a kill.
+ * first, it leaves no more behind than after a kill. Never rejects, because the sessions still have to be closed and flushed.
  */
 export async function stopModules(modules: readonly NamedModule[], logger: Pick<Logger, "warn">, waitMs = STOP_MS): Promise<void> {
   const pending = new Set(modules);
   const stop = async (module: NamedModule) => {
-    await module.stop?.();
+    try {
+      await module.stop?.();
+    } catch (error) {
+      logger.warn({ part: module.name, error }, "stopping a part failed");
+    }
     pending.delete(module);
   };
   await waitAtMost(Promise.all(modules.map(stop)), waitMs);
