@@ -134,7 +134,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
   #replayedAt = Number.NEGATIVE_INFINITY;
   /** Whether the gateway is shutting the agent down. Its exit is then no failure. */
   #isShuttingDown = false;
-  /** Whether the last turn with work was stopped. */
+  /** Whether a turn was stopped, and neither a prompt nor the work of an earlier turn has begun another since. */
   #isStopped = false;
 
   constructor({ entry, context, root, environment, ofAgent, group, failures, notices }: AcpInstanceOptions) {

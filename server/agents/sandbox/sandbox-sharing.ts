@@ -22,7 +22,7 @@ export class SandboxSharing {
   report: (event: AgentEvent) => void = () => undefined;
   /** The ports of the latest `Sandbox` of each role, also without isolation. */
   readonly ports = new Map<SandboxRole, SessionPorts>();
-  /** Whether the latest `Sandbox` has no network of its own. */
+  /** Whether the latest `Sandbox` shares the network of the machine. */
   usesMachineNetwork = false;
   readonly #latest: Partial<Record<SandboxRole, Sandbox>> = {};
 

@@ -2,13 +2,13 @@ import { statfs } from "node:fs/promises";
 
 /** Free space below which a write may have failed just before, in bytes. A program that fails often removes its partial files. */
 export const SPARE_BYTES = 16 * 1024 ** 2;
-/** The same limit, if a program has reported a full disk. With more space, the report is only text, such as that of a test. */
+/** Replaces `SPARE_BYTES` if a program has reported a full disk. With more space, the report is only text, such as that of a test. */
 const REPORTED_BYTES = 1024 ** 3;
 /** Space that one free inode counts as. */
 const BYTES_PER_INODE = 64 * 1024;
 const REPORT = /no space left on device|dis[ck] quota exceeded|database or disk is full|\bENOSPC\b(?!: System limit)|\bEDQUOT\b/i;
 
-/** Whether a message or an output says that a disk was full. Pure. */
+/** Whether a message or an output reports that a disk was full. Pure. */
 export function reportsFullDisk(text: string): boolean {
   return REPORT.test(text);
 }

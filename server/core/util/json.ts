@@ -4,6 +4,9 @@ import { parseInSlices } from "./sliced-json.ts";
 
 /* Measures and parses JSON from elsewhere. Its size does not bound the time of `JSON.parse`: 16 MiB of `{}` take seconds. */
 
+/** Maximum nesting depth of an event or a record. Values from clients have `jsonDepth`, and these put a few levels around them. */
+export const MAX_STORED_DEPTH = 2 * LIMITS.jsonDepth;
+
 const QUOTE = 0x22;
 const COMMA = 0x2c;
 const BACKSLASH = 0x5c;

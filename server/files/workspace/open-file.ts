@@ -10,7 +10,7 @@ const BLOCK_BYTES = 512;
 const MAX_HOLE_BYTES = 1024 ** 3;
 /** Time by which the times of files can lag behind the clock, in ms. */
 export const CLOCK_LAG_MS = 20;
-/** The same for file systems that store whole seconds. */
+/** Replaces `CLOCK_LAG_MS` on file systems that store whole seconds. */
 const COARSE_CLOCK_LAG_MS = 2000 + CLOCK_LAG_MS;
 
 /** Returns a text that changes when a file is written or replaced. Programs can set `mtimeMs`, but not `ctimeMs`. */

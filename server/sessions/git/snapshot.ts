@@ -92,7 +92,7 @@ export async function snapshot(request: SnapshotRequest, git: Git): Promise<Snap
   if (checkpoint.id !== earlier?.checkpoint.id) for (const object of objects) await writeObject(scratch, object);
   const ignored = [...pathsOf(/!/), ...copy.hidden].map(pathText);
   const read = [...stored.keys()].filter((path) => !same.has(path));
-  // Their objects are not what the files contain, so they need versions of their own.
+  // Their objects are not what the files contain, so they need their own versions.
   const filtered = runsFilter(drivers) ? await filteredFiles(git, [], signal) : [];
   const paths = { ignored, touched: [...read, ...filtered, ...touched.filter((path) => !changes.has(path))].map(pathText) };
   return { checkpoint, copy, stamps, base, comparedAt, drivers, paths };

@@ -1,8 +1,9 @@
 import { createHash } from "node:crypto";
 import { closeSync, fstatSync, lstatSync, openSync, readSync, unlinkSync } from "node:fs";
-import { chmod, lstat, open, rename, rm, statfs, unlink, writeFile } from "node:fs/promises";
+import { chmod, lstat, open, rename, rm, unlink, writeFile } from "node:fs/promises";
 import { posix } from "node:path";
 import { StorageError } from "../../../packages/event-log/storage-error.ts";
+import { freeBytes, SPARE_BYTES } from "../../core/util/full-disk.ts";
 import type { OpenFolder } from "../../core/util/open-folder.ts";
 import { finishAll } from "../../core/util/queues.ts";
 import { yieldIfBusy } from "../../core/util/time-slice.ts";
@@ -42,8 +43,6 @@ const BATCH_SIZE = 32;
 const SMALL_BYTES = 256 * 1024;
 /** Size up to which a file is hashed in one step. */
 const DIRECT_BYTES = 64 * 1024;
-/** Space that restoring leaves free for the databases. */
-const SPARE_BYTES = 16 * 1024 * 1024;
 const OWNER_BITS = 0o700;
 const SPECIAL_BITS = 0o7000;
 
@@ -138,9 +137,7 @@ export async function undoRemoval(workspace: string, store: Git, checkpoint: str
     if (entry?.size == null) throw new GitError("The files of the session cannot be restored, because its checkpoint is incomplete.");
     return { ...entry, permissions, time: new Date(mtimeMs) };
   });
-  const { blocks, bavail, bsize } = await statfs(workspace);
-  // Some file systems report no size.
-  if (blocks > 0 && bavail * bsize < wanted.reduce((sum, { size }) => sum + (size ?? 0), SPARE_BYTES)) {
+  if ((await freeBytes(workspace)) < wanted.reduce((sum, { size }) => sum + (size ?? 0), SPARE_BYTES)) {
     throw new StorageError("full", "The gateway's disk has no room for the files of the session.");
   }
   for (const [path, permissions] of folders) {

@@ -11,7 +11,7 @@ const MAX_PAUSE_MS = 3_000;
 const PAUSE_FACTOR = 5;
 /** Time in ms after which ports are read although the count of sockets is the same, because one can close as another opens. */
 const MAX_AGE_MS = 15_000;
-/** The same while a session has a port, which its server can exchange for another. */
+/** Replaces `MAX_AGE_MS` while a session has a port, which its server can exchange for another. */
 const MAX_AGE_WITH_PORTS_MS = 2_000;
 
 /** Reports the listening ports of the sessions that somebody has joined. */

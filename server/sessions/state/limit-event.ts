@@ -3,6 +3,7 @@ import type { DurableEventBody } from "../../../generated/gateway/serializers.ts
 import type { ToolContent } from "../../../generated/gateway/types.ts";
 import { jsonBytes } from "../../../generated/runtime/validation.ts";
 import { withoutMiddle } from "../../../packages/strings/without-middle.ts";
+import { MAX_STORED_DEPTH } from "../../core/util/json.ts";
 import { isDeeper } from "../../core/util/objects.ts";
 import { shortenDiff } from "./diff-sections.ts";
 
@@ -12,7 +13,6 @@ const TEXT_UNITS = [32 * 1024, 4 * 1024, 512] as const;
 const DIFF_FACTOR = 24;
 /** Depth of the texts that are counted before an event is serialized. It reaches those of `content`. */
 const COUNTED_DEPTH = 3;
-const MAX_DEPTH = 2 * LIMITS.jsonDepth;
 const LEFT_OUT = "[left out: too large]";
 /** Length to which lists are truncated in an event that is too large. */
 const LIST_LENGTH = 200;
@@ -82,7 +82,7 @@ function jsonSize(value: unknown): number {
   // Serializing texts of many megabytes would hold the thread.
   if (textLength(value, COUNTED_DEPTH) > LIMITS.eventBytes) return Number.POSITIVE_INFINITY;
   // Recursive readers would overflow their stack, and an import would reject the event.
-  if (isDeeper(value, MAX_DEPTH)) return Number.POSITIVE_INFINITY;
+  if (isDeeper(value, MAX_STORED_DEPTH)) return Number.POSITIVE_INFINITY;
   const json = JSON.stringify(value);
   return (json.length * 3 + HEAD_BYTES <= LIMITS.eventBytes ? json.length : Buffer.byteLength(json)) + HEAD_BYTES;
 }

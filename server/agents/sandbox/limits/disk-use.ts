@@ -3,6 +3,7 @@ import { lstat, opendir, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { setImmediate as nextTick } from "node:timers/promises";
 import { OpenFolder } from "../../../core/util/open-folder.ts";
+import { CLOCK_LAG_MS } from "../../../files/workspace/open-file.ts";
 import { numberAfter, readProc, statFields, unlinkedFiles } from "../../process/process-table.ts";
 import { ALLOWANCE, type ProcessCounters, reaches, type Sample, type Space, TICK_ACTIVITY } from "./disk-account.ts";
 import type { TreeProcess } from "./process-tree.ts";
@@ -14,8 +15,6 @@ const MAX_ENTRIES = 200_000;
 /** Positions in `statFields` of the page faults and CPU times of a process and of its reaped children. */
 const FAULTS = [7, 8];
 const TIMES = [11, 12, 13, 14];
-/** Time in ms by which the times of files can lag behind the clock. */
-const CLOCK_LAG_MS = 20;
 
 /** Returns the space that a file system has left; null if the folder is gone. */
 export function freeSpace(folder: string): Promise<Space | null> {

@@ -9,7 +9,7 @@ import { RunnerConnection } from "./runner-connection.ts";
 
 /** Time in ms after the last program at which the runner exits. */
 const IDLE_MS = 300_000;
-/** The same after a lone program: one without another in the `IDLE_MS` before it. An idle runner takes 60 MiB. */
+/** Replaces `IDLE_MS` after a lone program: one without another in the `IDLE_MS` before it. An idle runner takes 60 MiB. */
 const LONE_IDLE_MS = 2000;
 /** Time in ms for a reply. This runner is trusted, so only a machine that has stalled exceeds it. */
 const REPLY_MS = 600_000;

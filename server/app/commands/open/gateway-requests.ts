@@ -49,7 +49,7 @@ export async function send<Body>(url: string, { body, ...options }: RequestOptio
 /** Returns the JSON of a successful response. @throws CommandFailure */
 export async function request<Body>(url: string, options?: RequestOptions): Promise<Body> {
   const { status, body } = await send<Body & { detail?: string }>(url, options);
-  if (status >= 300) throw new CommandFailure(body.detail ?? `The gateway has answered with status ${status}.`);
+  if (status >= 300) throw new CommandFailure(body.detail ?? `The gateway has responded with status ${status}.`);
   return body;
 }
 

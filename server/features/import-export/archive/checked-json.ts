@@ -2,7 +2,7 @@ import { LIMITS } from "../../../../generated/gateway/limits.ts";
 import { explain, type Validator } from "../../../../generated/runtime/validation.ts";
 import { parseExact, validateExact } from "../../../../packages/json/exact-json.ts";
 import { truncate } from "../../../core/security/error-message.ts";
-import { hasMoreValues, parsedJson } from "../../../core/util/json.ts";
+import { hasMoreValues, MAX_STORED_DEPTH, parsedJson } from "../../../core/util/json.ts";
 import { isDeeper } from "../../../core/util/objects.ts";
 import { TransferError } from "../transfer-error.ts";
 
@@ -21,9 +21,8 @@ export function checkedJson<Value>(text: string | null, validate: Validator): Va
     throw new TransferError(`The JSON has more than ${LIMITS.archiveJsonValues} values.`);
   const value = parsedJson(text, parseExact);
   if (value === undefined) throw new TransferError("The text is not valid JSON.");
-  // Values from clients have this limit, and events and records put a few levels around them.
-  if (isNested(text) && isDeeper(value, 2 * LIMITS.jsonDepth))
-    throw new TransferError(`The JSON is nested more than ${2 * LIMITS.jsonDepth} levels deep.`);
+  if (isNested(text) && isDeeper(value, MAX_STORED_DEPTH))
+    throw new TransferError(`The JSON is nested more than ${MAX_STORED_DEPTH} levels deep.`);
   if (validateExact(validate, value)) return value as Value;
   const [{ path, message } = { path: "", message: "is not valid" }] = explain(validate.errors);
   throw new TransferError(`${path === "" ? "The value" : `The field ${path}`} ${truncate(message, REASON_LENGTH)}.`);

@@ -80,7 +80,7 @@ export class BucketOwner {
       for (const gone of others) await marks.remove(NO_TENANT, gone.hash);
       if ((await read()).every((mark) => mark.hash === id)) return true;
     } else if (others.length === found.length) return false;
-    // Two have marked the prefix at the same moment. Whoever notices that withdraws.
+    // Two installations have marked the prefix at the same moment. Each one that notices this removes its mark.
     await marks.remove(NO_TENANT, id);
     return false;
   }
