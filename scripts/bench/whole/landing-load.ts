@@ -22,8 +22,12 @@ export interface Workload {
   readonly suiteSeconds?: number;
 }
 
-/** Totals of a workload, except for `commands`, which counts the git commands of one task. */
-export type LandingCounts = Sample<"runs" | "repairs" | "held" | "commands" | "seconds">;
+/** Totals of a workload, except for `commands`, which counts the git commands of one task. `timed` is their part in `TIMED`. */
+export type LandingCounts = Sample<"runs" | "repairs" | "held" | "commands" | "timed" | "seconds">;
+
+/** Commands that are repeated if a file has only just changed, so that their number depends on timing. */
+const TIMED =
+  /(^| )(config|for-each-ref|rev-parse|rev-list --(ignore-missing|no-walk=)|cat-file --batch-check=|diff-files|update-index|write-tree)/;
 
 const POLL_MS = 200;
 /** The agent's repair. It keeps both sides of a conflict, and changes nothing else, so a broken task stays held. */
@@ -87,7 +91,8 @@ async function measure(
   if (!broken.every((id) => held.some(({ sessionId }) => sessionId === id))) throw new Error("The broken task has landed.");
 
   const [runs, repairs] = [(await readFile(runsFile, "utf8")).length, landings.reduce((sum, each) => sum + each.repairs, 0)];
-  return { runs, repairs, held: held.length, commands: commands.length / tasks.length, seconds };
+  const timed = commands.filter((command) => TIMED.test(command)).length / tasks.length;
+  return { runs, repairs, held: held.length, commands: commands.length / tasks.length, timed, seconds };
 }
 
 /** Waits until each landing has landed or is held. */
