@@ -165,7 +165,7 @@ model Attempt {
   /** Settings that the attempt was started with. */
   settings?: SettingValues;
 
-  /** State of its turn. `waiting`: the agent needs a permission or an answer in the attempt's session. */
+  /** State of its turn. `waiting`: the attempt's session needs a permission or an answer, or has a pause that only a person ends. */
   state: "starting" | "running" | "waiting" | "completed" | "failed" | "stopped";
 
   /** Reason why the attempt has failed. */

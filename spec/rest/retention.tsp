@@ -68,7 +68,7 @@ model RetentionPreview {
   /** Number of sessions that would be deleted. */
   deleteCount: Count;
 
-  /** Number of sessions that are old enough, but stay because an agent, a queued turn or an automation needs them. */
+  /** Number of sessions that are old enough, but stay because an agent, a queued turn, a landing or an automation needs them. */
   keptCount: Count;
 
   /** Up to 1,000 of the sessions that would be archived or deleted and that the caller can see, the longest unused first. */

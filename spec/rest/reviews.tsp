@@ -16,7 +16,7 @@ scalar FindingNumber extends int32;
 /**
  * State of a review.
  * - `reviewing`: the reviewer works. A review returns to this state once if the reviewer has to repair tests.
- * - `waiting`: the reviewer needs a permission or an answer in its session.
+ * - `waiting`: the reviewer needs a permission or an answer in its session, or has a pause that only a person ends.
  * - `testing`: the gateway runs the tests of the findings.
  * - `ready`: the results are complete.
  * - `fixing`: the author has received findings, and its turn has not ended.
