@@ -262,7 +262,9 @@ export class Landings {
     if (way === undefined || landingWays.length === 0) {
       throw new GatewayError("INVALID_STATE", "Only a session that began from a branch of a registered repository can land.");
     }
-    if (!landingWays.includes(way)) throw invalidField("/way", `must be one of: ${landingWays.join(", ")}`);
+    if (!landingWays.includes(way)) {
+      throw invalidField("/way", `must be one of: ${landingWays.join(", ")}`, `The repository does not offer the way ${way}.`);
+    }
     if (way === "pull_request" && ownLogin !== undefined) throw agreementNeeded(ownLogin);
     checkLandingOptions({ ...request, way });
     checkCommitMessage(commitMessage, "/commitMessage");
