@@ -385,7 +385,7 @@ const (
 // ReviewState: State of a review.
 //
 //   - `reviewing`: the reviewer works. A review returns to this state once if the reviewer has to repair tests.
-//   - `waiting`: the reviewer needs a permission or an answer in its session.
+//   - `waiting`: the reviewer needs a permission or an answer in its session, or has a pause that only a person ends.
 //   - `testing`: the gateway runs the tests of the findings.
 //   - `ready`: the results are complete.
 //   - `fixing`: the author has received findings, and its turn has not ended.
@@ -4477,7 +4477,7 @@ type ReviewUpdated struct {
 	// State of a review.
 	//
 	//   - `reviewing`: the reviewer works. A review returns to this state once if the reviewer has to repair tests.
-	//   - `waiting`: the reviewer needs a permission or an answer in its session.
+	//   - `waiting`: the reviewer needs a permission or an answer in its session, or has a pause that only a person ends.
 	//   - `testing`: the gateway runs the tests of the findings.
 	//   - `ready`: the results are complete.
 	//   - `fixing`: the author has received findings, and its turn has not ended.
@@ -6939,7 +6939,7 @@ type Attempt struct {
 	AgentType string `json:"agentType"`
 	// Settings that the attempt was started with.
 	Settings *SettingValues `json:"settings,omitzero"`
-	// State of its turn. `waiting`: the agent needs a permission or an answer in the attempt's session. Values: `starting`, `running`, `waiting`, `completed`, `failed`, `stopped`.
+	// State of its turn. `waiting`: the attempt's session needs a permission or an answer, or has a pause that only a person ends. Values: `starting`, `running`, `waiting`, `completed`, `failed`, `stopped`.
 	State string `json:"state"`
 	// Reason why the attempt has failed.
 	Error *string `json:"error,omitzero"`
@@ -7118,7 +7118,7 @@ type Review struct {
 	// State of a review.
 	//
 	//   - `reviewing`: the reviewer works. A review returns to this state once if the reviewer has to repair tests.
-	//   - `waiting`: the reviewer needs a permission or an answer in its session.
+	//   - `waiting`: the reviewer needs a permission or an answer in its session, or has a pause that only a person ends.
 	//   - `testing`: the gateway runs the tests of the findings.
 	//   - `ready`: the results are complete.
 	//   - `fixing`: the author has received findings, and its turn has not ended.
@@ -8873,7 +8873,7 @@ type RetentionPreview struct {
 	ArchiveCount int64 `json:"archiveCount"`
 	// Number of sessions that would be deleted.
 	DeleteCount int64 `json:"deleteCount"`
-	// Number of sessions that are old enough, but stay because an agent, a queued turn or an automation needs them.
+	// Number of sessions that are old enough, but stay because an agent, a queued turn, a landing or an automation needs them.
 	KeptCount int64 `json:"keptCount"`
 	// Up to 1,000 of the sessions that would be archived or deleted and that the caller can see, the longest unused first.
 	Sessions []ExpiredSession `json:"sessions" zero:"[]"`

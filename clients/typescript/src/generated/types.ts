@@ -1068,7 +1068,7 @@ export interface Attempt {
   agentType: AgentType;
   /** Settings that the attempt was started with. */
   settings?: SettingValues;
-  /** State of its turn. `waiting`: the agent needs a permission or an answer in the attempt's session. */
+  /** State of its turn. `waiting`: the attempt's session needs a permission or an answer, or has a pause that only a person ends. */
   state: "starting" | "running" | "waiting" | "completed" | "failed" | "stopped";
   /** Reason why the attempt has failed. */
   error?: ErrorMessage;
@@ -8362,7 +8362,7 @@ export interface RetentionPreview {
   archiveCount: Count;
   /** Number of sessions that would be deleted. */
   deleteCount: Count;
-  /** Number of sessions that are old enough, but stay because an agent, a queued turn or an automation needs them. */
+  /** Number of sessions that are old enough, but stay because an agent, a queued turn, a landing or an automation needs them. */
   keptCount: Count;
   /** Up to 1,000 of the sessions that would be archived or deleted and that the caller can see, the longest unused first. */
   sessions: ExpiredSession[];
@@ -8459,7 +8459,7 @@ export interface ReviewPage {
 /**
  * State of a review.
  * - `reviewing`: the reviewer works. A review returns to this state once if the reviewer has to repair tests.
- * - `waiting`: the reviewer needs a permission or an answer in its session.
+ * - `waiting`: the reviewer needs a permission or an answer in its session, or has a pause that only a person ends.
  * - `testing`: the gateway runs the tests of the findings.
  * - `ready`: the results are complete.
  * - `fixing`: the author has received findings, and its turn has not ended.

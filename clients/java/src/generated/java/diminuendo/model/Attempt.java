@@ -10,7 +10,7 @@ import java.util.List;
  * @param name Display name of the attempt.
  * @param agentType Agent type: the name of an entry in the agent catalogue.
  * @param settings Settings that the attempt was started with. Optional.
- * @param state State of its turn. {@code waiting}: the agent needs a permission or an answer in the attempt's session. Values: {@code starting}, {@code running}, {@code waiting}, {@code completed}, {@code failed}, {@code stopped}.
+ * @param state State of its turn. {@code waiting}: the attempt's session needs a permission or an answer, or has a pause that only a person ends. Values: {@code starting}, {@code running}, {@code waiting}, {@code completed}, {@code failed}, {@code stopped}.
  * @param error Reason why the attempt has failed. Optional.
  * @param durationMs Duration of its turns in milliseconds. Optional.
  * @param usage Sum of the usage of its turns in this comparison. Optional.
@@ -61,7 +61,7 @@ public record Attempt(
     public Builder agentType(String value) { this.agentType = value; return this; }
     /** Settings that the attempt was started with. Optional. */
     public Builder settings(SettingValues value) { this.settings = value; return this; }
-    /** State of its turn. {@code waiting}: the agent needs a permission or an answer in the attempt's session. Values: {@code starting}, {@code running}, {@code waiting}, {@code completed}, {@code failed}, {@code stopped}. */
+    /** State of its turn. {@code waiting}: the attempt's session needs a permission or an answer, or has a pause that only a person ends. Values: {@code starting}, {@code running}, {@code waiting}, {@code completed}, {@code failed}, {@code stopped}. */
     public Builder state(String value) { this.state = value; return this; }
     /** Reason why the attempt has failed. Optional. */
     public Builder error(String value) { this.error = value; return this; }

@@ -11,7 +11,7 @@ import java.util.List;
  * @param tenantPolicy Saved policy of the tenant. It also applies to the sessions of automations.
  * @param archiveCount Number of sessions that would be archived.
  * @param deleteCount Number of sessions that would be deleted.
- * @param keptCount Number of sessions that are old enough, but stay because an agent, a queued turn or an automation needs them.
+ * @param keptCount Number of sessions that are old enough, but stay because an agent, a queued turn, a landing or an automation needs them.
  * @param sessions Up to 1,000 of the sessions that would be archived or deleted and that the caller can see, the longest unused first.
  */
 public record RetentionPreview(
@@ -41,7 +41,7 @@ public record RetentionPreview(
     public Builder archiveCount(long value) { this.archiveCount = value; return this; }
     /** Number of sessions that would be deleted. */
     public Builder deleteCount(long value) { this.deleteCount = value; return this; }
-    /** Number of sessions that are old enough, but stay because an agent, a queued turn or an automation needs them. */
+    /** Number of sessions that are old enough, but stay because an agent, a queued turn, a landing or an automation needs them. */
     public Builder keptCount(long value) { this.keptCount = value; return this; }
     /** Up to 1,000 of the sessions that would be archived or deleted and that the caller can see, the longest unused first. */
     public Builder sessions(List<ExpiredSession> value) { this.sessions = value; return this; }

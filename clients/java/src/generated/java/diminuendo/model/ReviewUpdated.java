@@ -13,7 +13,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param state State of a review.
  * <ul>
  * <li>{@code reviewing}: the reviewer works. A review returns to this state once if the reviewer has to repair tests.
- * <li>{@code waiting}: the reviewer needs a permission or an answer in its session.
+ * <li>{@code waiting}: the reviewer needs a permission or an answer in its session, or has a pause that only a person ends.
  * <li>{@code testing}: the gateway runs the tests of the findings.
  * <li>{@code ready}: the results are complete.
  * <li>{@code fixing}: the author has received findings, and its turn has not ended.
@@ -54,7 +54,7 @@ public record ReviewUpdated(
      * State of a review.
      * <ul>
      * <li>{@code reviewing}: the reviewer works. A review returns to this state once if the reviewer has to repair tests.
-     * <li>{@code waiting}: the reviewer needs a permission or an answer in its session.
+     * <li>{@code waiting}: the reviewer needs a permission or an answer in its session, or has a pause that only a person ends.
      * <li>{@code testing}: the gateway runs the tests of the findings.
      * <li>{@code ready}: the results are complete.
      * <li>{@code fixing}: the author has received findings, and its turn has not ended.
