@@ -1,7 +1,7 @@
 import { existsSync, fstatSync, readFileSync, statSync } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 import { devNull } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { Readable } from "node:stream";
 import { expect, test, vi } from "vitest";
 import { GitError } from "./git.ts";
@@ -18,7 +18,7 @@ async function start() {
   return { id, receive, ref: join(store.path, "refs/checkpoints", id) };
 }
 
-test("the ref of a checkpoint is synced before it gets its name, so that a power cut leaves no empty one", async () => {
+test("the ref of a checkpoint is synced before it gets its name and its folder afterwards, so that a power cut loses neither", async () => {
   const { id, receive, ref } = await start();
   await using handle = await open(devNull);
   const synced: [inode: number, bytes: number, isNamed: boolean][] = [];
@@ -29,6 +29,8 @@ test("the ref of a checkpoint is synced before it gets its name, so that a power
   await receive("HEAD");
   expect(readFileSync(ref, "utf8")).toBe(`${id}\n`);
   expect(synced).toContainEqual([statSync(ref).ino, statSync(ref).size, false]);
+  expect(synced).toContainEqual([statSync(join(ref, "../../../objects/pack")).ino, expect.any(Number), false]);
+  expect(synced).toContainEqual([statSync(dirname(ref)).ino, expect.any(Number), true]);
 });
 
 test("a pack that lacks the commit of its checkpoint leaves no ref", async () => {

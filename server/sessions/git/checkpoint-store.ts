@@ -4,7 +4,7 @@ import { basename, dirname, join, relative, resolve } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
 import { untilAborted } from "../../../packages/async/timeout.ts";
 import { replaceFile } from "../../core/util/durable-files.ts";
-import { namesIn, readIfExists } from "../../core/util/files.ts";
+import { namesIn, readIfExists, syncPath } from "../../core/util/files.ts";
 import { readInside } from "../../files/workspace/workspace-path.ts";
 import { type Checkpoint, decodeCheckpoint, OBJECT_ID } from "./checkpoint.ts";
 import { expectSuccess, Git, GitError, joinRecords, returnGitError, splitBytes, splitRecords } from "./git.ts";
@@ -104,6 +104,8 @@ export class CheckpointStore {
       signal,
     });
     expectSuccess(exit, "The repository has objects that cannot be stored.");
+    // Git syncs files, but not the folders that have their names.
+    await syncPath(join(this.path, "objects/pack"));
     const name = `objects/pack/pack-${exit.output.toString("latin1", "pack\t".length).trim()}.idx`;
     const index = checkpoints.length === 0 ? null : await readInside(this.path, name, MAX_INDEX_BYTES);
     for (const id of checkpoints) {
@@ -113,16 +115,19 @@ export class CheckpointStore {
       await makeFolder(dirname(ref));
       // Git would take a temporary file with any other ending for a ref.
       await replaceFile(ref, `${id}\n`, `${ref}.lock`);
+      await syncPath(dirname(ref));
     }
   }
 
   /** Makes checkpoints durable whose objects the store has. Do not call it twice at a time. @throws GitError */
   async keep(checkpoints: readonly string[], signal?: AbortSignal): Promise<void> {
     const input = [...new Set(checkpoints)].map((id) => `update refs/checkpoints/${id} ${id}\n`).join("");
-    if ((await this.git.run(["update-ref", "--stdin"], { input, signal })).exitCode === 0) return;
-    // Equal states have equal IDs, so the lock of a git that was killed would fail each checkpoint until a file changes.
-    await this.#remove("refs/checkpoints", /\.lock$/);
-    await this.git.bytes(["update-ref", "--stdin"], { input, signal });
+    if ((await this.git.run(["update-ref", "--stdin"], { input, signal })).exitCode !== 0) {
+      // Equal states have equal IDs, so the lock of a git that was killed would fail each checkpoint until a file changes.
+      await this.#remove("refs/checkpoints", /\.lock$/);
+      await this.git.bytes(["update-ref", "--stdin"], { input, signal });
+    }
+    await syncPath(join(this.path, "refs/checkpoints"));
   }
 
   /** Removes incomplete files, and combines the packs if there are many. No object is lost. Nothing else may add content meanwhile. */
