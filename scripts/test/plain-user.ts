@@ -12,8 +12,8 @@ import { findPrograms } from "./find-programs.ts";
 
 /** Utilities that every system with git has, and that git's own scripts use in part. Any other program is a need; see `needs.ts`. */
 const UTILITIES =
-  `basename cat chmod cksum cp cut dirname echo env expr false find grep gzip head ln ls mkdir mkfifo mv printf readlink rm rmdir sed seq
-  sleep sort tail tar tee touch tr true truncate uname wc xargs`.split(/\s+/);
+  `base64 basename cat chmod cksum cmp cp cut dirname echo env expr false find grep gzip head ln ls mkdir mkfifo mv printf readlink rm
+  rmdir sed seq sleep sort tail tar tee touch tr true truncate uname wc xargs`.split(/\s+/);
 const SYSTEM_PATH = ["/usr/bin", "/bin"].join(delimiter);
 
 const folder = join(inject("runFolder"), `user-${process.pid}`);
