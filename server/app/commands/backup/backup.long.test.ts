@@ -95,7 +95,12 @@ test("a backup taken under load restores every event that was acknowledged befor
     expect(events.filter(({ seq }) => seq >= (before[0]?.seq ?? 0)).slice(0, before.length)).toEqual(before);
     expect(events.map(({ seq }) => seq)).toEqual(events.map((_, at) => at + 1));
     expect(await client.join(id, { afterSeq: 1, epoch })).toMatchObject({ resume: "reset" });
-    expect(await client.runTurn(id, "again")).toMatchObject({ type: "turn_complete" });
+    // A turn that was accepted, but had not begun, runs first.
+    const again = await client.request({ type: "run_turn", sessionId: id, text: "again", whenBusy: "queue" }, "ack");
+    expect(await client.turnEnd(again.turnId ?? "")).toMatchObject({ type: "turn_complete" });
+    const all = await listOf<{ type: string; text: string }>(second.url, `sessions/${id}/events`);
+    const prompts = all.filter(({ type }) => type === "turn_started").map(({ text }) => text);
+    expect(prompts).toEqual([...prompts.slice(1).map((_, at) => `turn ${at + 1}`), "again"]);
   }
   const { epoch } = await sender.join(unusedId);
   expect((await client.join(unusedId)).epoch).not.toBe(epoch);
