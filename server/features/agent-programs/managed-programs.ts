@@ -15,10 +15,11 @@ import { safeMessage } from "../../core/security/error-message.ts";
 import type { Layout } from "../../core/storage/data-folder/layout.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import type { SmallFiles } from "../../core/util/small-files.ts";
+import { isOlder } from "../../core/util/versions.ts";
 import type { LaunchSettingsSource, StartingSession } from "../../sessions/agent/launch-settings.ts";
 import { installPackage, readLatestVersion } from "./npm.ts";
 import { NpxPrograms } from "./npx-programs.ts";
-import { isNewer, ProgramFolder } from "./program-folder.ts";
+import { ProgramFolder } from "./program-folder.ts";
 import { findVendorProgram } from "./vendor-program.ts";
 
 /** Time in which the registry has to name a version, in ms. Shorter than the default timeout of the SDK. */
@@ -140,7 +141,7 @@ export class ManagedPrograms {
       const folder = new ProgramFolder(this.#options.layout, program);
       const latest = await folder.inTemporaryFolder((path) => readLatestVersion(program.packageName, path, signal));
       if (!new RegExp(SCALARS.ProgramVersion.pattern).test(latest)) throw new Error("The registry has named no version.");
-      return isNewer(latest, program.version) ? latest : program.version;
+      return isOlder(program.version, latest) ? latest : program.version;
     } catch (error) {
       const reason = signal.aborted ? `The registry did not answer within ${LOOKUP_MS / 1000} seconds.` : (error as Error).message;
       throw new GatewayError("AGENT_UNAVAILABLE", safeMessage(`The newest version of ${program.name} is unknown. ${reason}`));

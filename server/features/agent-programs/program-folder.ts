@@ -13,6 +13,7 @@ import { syncDisk } from "../../core/util/durable-files.ts";
 import { namesIn, nullIfAbsent, readIfExists, syncPath } from "../../core/util/files.ts";
 import { parsedRecord } from "../../core/util/json.ts";
 import { ON_DISK, type SmallFiles } from "../../core/util/small-files.ts";
+import { isOlder } from "../../core/util/versions.ts";
 
 /** Time after its last start for which a replaced version is kept, in ms. Agents may still run it, also on other gateways. */
 const UNUSED_MS = 7 * 86_400_000;
@@ -22,11 +23,6 @@ const COMPILE_CACHE = "compile-cache";
 const TEMPORARY = "temporary-";
 /** File of Alpine Linux, the usual system with musl. Others can have musl's loader beside glibc. */
 const MUSL_MARKER = "/etc/alpine-release";
-
-/** Whether a version is newer than another one. Pure. */
-export function isNewer(version: string, other: string): boolean {
-  return version.localeCompare(other, "en", { numeric: true }) > 0;
-}
 
 /** Returns the name of the build for a machine. The baseline needs no AVX2, so it runs on every gateway of a cluster. Pure. */
 export function buildFor(platform: string, arch: string, isMusl: boolean): string {
@@ -68,7 +64,7 @@ export class ProgramFolder {
   async chosenVersion(): Promise<string | undefined> {
     const { version, tested } = parsedRecord((await readIfExists(this.#choiceFile)) ?? "{}") ?? {};
     const current = this.program.version;
-    return typeof version === "string" && (tested === current || isNewer(version, current)) ? version : undefined;
+    return typeof version === "string" && (tested === current || isOlder(current, version)) ? version : undefined;
   }
 
   /** Whether an operator has ever chosen a version. */

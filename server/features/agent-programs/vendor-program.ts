@@ -5,7 +5,7 @@ import { findProgram } from "../../agents/agent-problems.ts";
 import type { Program } from "../../agents/agent-programs.ts";
 import { type Environment, minimalEnvironment, userEnvironment } from "../../agents/process/process-environment.ts";
 import { startBySpawner } from "../../agents/sandbox/runner/spawner.ts";
-import { isNewer } from "./program-folder.ts";
+import { isOlder } from "../../core/util/versions.ts";
 
 /** Time in which a program has to print its version, in ms. */
 const VERSION_MS = 10_000;
@@ -24,7 +24,7 @@ export async function findVendorProgram({ adapter, vendorCommand }: Program, ofE
   const path = name === "" || folders.length === 0 ? null : await findProgram(name, folders.join(delimiter));
   if (path === null) return undefined;
   const version = await readVersion(path, env).catch(() => undefined);
-  return version === undefined || isNewer(adapter.minVersion, version) ? undefined : { [adapter.variable]: path };
+  return version === undefined || isOlder(version, adapter.minVersion) ? undefined : { [adapter.variable]: path };
 }
 
 async function readVersion(command: string, env: Environment): Promise<string | undefined> {

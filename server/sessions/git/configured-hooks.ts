@@ -1,4 +1,5 @@
-import { gitVersion, isOlder } from "./git-version.ts";
+import { isOlder } from "../../core/util/versions.ts";
+import { gitVersion } from "./git-version.ts";
 
 /*
  * Hooks in git's configuration (`hook.NAME.command`) run despite `core.hooksPath=/dev/null`. Git has no reliable switch for all of them:

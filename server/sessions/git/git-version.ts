@@ -3,6 +3,7 @@ import { stat } from "node:fs/promises";
 import { promisify } from "node:util";
 import { findProgram } from "../../agents/agent-problems.ts";
 import { minimalEnvironment } from "../../agents/process/process-environment.ts";
+import { isOlder } from "../../core/util/versions.ts";
 
 /** The oldest git that the gateway supports. It is the first that merges without working files. */
 export const MIN_GIT_VERSION = "2.38";
@@ -24,13 +25,6 @@ export async function gitVersion(env: Readonly<NodeJS.ProcessEnv> = process.env)
   const version = /^git version (\d+(\.\d+)+)/.exec(stdout)?.[1] ?? null;
   if (version !== null) known = { stamp, version };
   return version;
-}
-
-/** Compares versions such as `2.39.5`. A collator would take longer to load than git takes to start. Pure. */
-export function isOlder(version: string, than: string): boolean {
-  const own = version.split(".");
-  const differences = than.split(".").map((part, index) => Number(own[index] ?? 0) - Number(part));
-  return (differences.find((difference) => difference !== 0) ?? 0) < 0;
 }
 
 /** Returns why the machine's git is insufficient, and what to do; null if it suffices. */

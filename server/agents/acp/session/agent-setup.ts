@@ -1,6 +1,7 @@
 import { methods } from "@agentclientprotocol/sdk";
 import type { AgentAccount, SessionMode, SessionModes, SessionOption } from "../../../../generated/gateway/types.ts";
 import { fieldsOf, isRecord, textField } from "../../../core/util/objects.ts";
+import { isOlder } from "../../../core/util/versions.ts";
 import { type KnownAgent, knownAgentNamed } from "../../known-agents.ts";
 import type { AgentContext } from "../../runtime/agent-runtime.ts";
 import { modeOptionOf, PLAN_MODE } from "../../runtime/agent-settings.ts";
@@ -55,7 +56,7 @@ export class AgentSetup {
   /** See `KnownAgent.readsErrorsAsTextUntil`. */
   get readsErrorsAsText(): boolean {
     const newest = this.#known?.readsErrorsAsTextUntil;
-    return newest !== undefined && this.#version !== undefined && this.#version.localeCompare(newest, "en", { numeric: true }) <= 0;
+    return newest !== undefined && this.#version !== undefined && !isOlder(newest, this.#version);
   }
 
   /** See `KnownAgent.readsGuidanceAtOnceSince`. */
@@ -65,7 +66,7 @@ export class AgentSetup {
 
   /** Whether the agent has announced this version or a newer one. */
   isAtLeast(oldest: string | undefined): boolean {
-    return oldest !== undefined && this.#version !== undefined && this.#version.localeCompare(oldest, "en", { numeric: true }) >= 0;
+    return oldest !== undefined && this.#version !== undefined && !isOlder(this.#version, oldest);
   }
 
   optionValue(id: string): SessionOption["value"] | undefined {
