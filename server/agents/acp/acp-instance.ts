@@ -21,16 +21,16 @@ import type { TurnFailure, TurnOutcome } from "../runtime/turn-outcome.ts";
 import { Terminals } from "../terminals/terminals.ts";
 import { TurnCommands } from "../terminals/turn-commands.ts";
 import { AcpTurn } from "./acp-turn.ts";
-import { agentErrorOf, explainExit, programFailureMessage } from "./agent-failure.ts";
+import { agentErrorOf } from "./agent-failure.ts";
 import { AgentPrompts, PromptFailure } from "./agent-prompts.ts";
 import { AgentSignals } from "./agent-signals.ts";
 import { BackgroundTasks } from "./background-tasks.ts";
 import { PendingUpdates, requireTurn, showsActivity } from "./pending-updates.ts";
 import { AgentLog } from "./program/agent-log.ts";
+import { AgentProcess } from "./program/agent-process.ts";
 import { AgentStream } from "./program/agent-stream.ts";
 import { ConfiguredSecrets } from "./program/configured-secrets.ts";
-import { LastOutput } from "./program/last-output.ts";
-import { MAX_STDERR_LINE_UNITS, readStderr } from "./program/run-program.ts";
+import { MAX_STDERR_LINE_UNITS } from "./program/run-program.ts";
 import { StartProgress } from "./program/start-progress.ts";
 import { promptContent, rejectClearCommand, slashCommandOf, withCommandLast, withMediaKept } from "./prompt-content.ts";
 import { connectToAgent, isSlowRequest, type RequestContext } from "./requests/client-connection.ts";
@@ -58,12 +58,8 @@ import { TerminalOwners } from "./updates/terminal-owners.ts";
 import type { UnfinishedCalls } from "./updates/tool-calls.ts";
 import { UsageMeter } from "./updates/usage-meter.ts";
 
-/** Time limits of a graceful shutdown in ms: to end the turn, to exit after standard input was closed, and to exit after SIGTERM. */
+/** Time that a shutdown gives the agent to end its turn, in ms. */
 const CANCEL_MS = 1_000;
-const EXIT_MS = 2_000;
-const TERM_MS = 2_000;
-/** Maximum time to read remaining standard error, in ms. Processes left behind by the agent may keep it open. */
-const STDERR_MS = 1_000;
 /** Maximum time to wait at the end of a turn until its client has released the agent's terminals, in ms. */
 const RELEASE_MS = 1_000;
 
@@ -94,12 +90,8 @@ export class AcpInstance implements AgentInstance, RequestContext {
   readonly exited: Promise<TurnFailure | null>;
   readonly #context: AgentContext;
   readonly planApproval: PlanApproval;
-  /** The configured program. */
-  readonly #command: string;
   readonly #secrets: ConfiguredSecrets;
-  readonly #lastOutput: LastOutput;
-  readonly #stderrRead: Promise<void>;
-  readonly #group: RunningProcess;
+  readonly #process: AgentProcess;
   readonly #terminals: Terminals;
   readonly #log: AgentLog;
   readonly #usage = new UsageMeter(() => this.known?.usageScope);
@@ -132,8 +124,6 @@ export class AcpInstance implements AgentInstance, RequestContext {
   readonly #pending = new PendingUpdates();
   /** Time of the last replayed update. */
   #replayedAt = Number.NEGATIVE_INFINITY;
-  /** Whether the gateway is shutting the agent down. Its exit is then no failure. */
-  #isShuttingDown = false;
   /** Whether a turn was stopped, and neither a prompt nor the work of an earlier turn has begun another since. */
   #isStopped = false;
 
@@ -141,13 +131,10 @@ export class AcpInstance implements AgentInstance, RequestContext {
     this.root = root;
     this.#context = context;
     this.#terminals = new Terminals(context.sandbox);
-    this.#group = group;
     this.#lacking = { failures, notices };
     this.terminals = new TerminalRequests(root, this.#terminals, environment, context.launchSettings.rejectsCommands);
-    this.#command = entry.command;
     this.#secrets = new ConfiguredSecrets(entry, process.env, context.launchSettings.secrets);
     const clean = (text: string) => this.#secrets.remove(text);
-    this.#lastOutput = new LastOutput(clean);
     this.#log = new AgentLog(context.warn, clean);
     this.#setup = new AgentSetup(context, knownAgentOf(entry));
     this.planApproval = new PlanApproval(this.#setup, (modeId) => {
@@ -197,7 +184,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
       clean,
       onText: (line) => {
         this.#authentication.printed(line);
-        this.#lastOutput.push(line.slice(0, MAX_STDERR_LINE_UNITS), performance.now());
+        this.#process.lastOutput.push(line.slice(0, MAX_STDERR_LINE_UNITS), performance.now());
       },
     });
     const { readable, writable } = this.#stream.stream;
@@ -233,12 +220,13 @@ export class AcpInstance implements AgentInstance, RequestContext {
       resume: (sessionId) => connection.agent.request(methods.agent.session.resume, { sessionId, cwd: root, mcpServers: [] }),
       update: (update) => this.#update({ sessionId: this.sessionId, update }),
     });
-    this.#stderrRead = readStderr(group.stderr, (line) => {
-      if (this.known?.subagentLogEnvironment !== undefined && logged.read(line)) return;
+    const onErrorLine = (line: string) => {
+      if (this.known?.subagentLogEnvironment !== undefined && logged.read(line)) return false;
       // Healthy agents also write to standard error, and a failure quotes the last lines.
       this.#log.warn("agent wrote to standard error", line, "info");
-      this.#lastOutput.push(line, performance.now());
-    });
+      return true;
+    };
+    this.#process = new AgentProcess({ group, command: entry.command, isolation: context.launchSettings.isolation, clean, onErrorLine });
     this.exited = this.#watchExit();
   }
 
@@ -290,11 +278,11 @@ export class AcpInstance implements AgentInstance, RequestContext {
   async open(): Promise<void> {
     const opened = openSession(this.#connection.agent, this.#authentication, this.root, this.#context, () => this.known);
     const died = this.exited.then((failure) => {
-      const message = failure?.message ?? this.#explain("exited with code 0 before it was ready.");
+      const message = failure?.message ?? this.#process.explain("exited with code 0 before it was ready.");
       throw new AgentError({ code: "AGENT_UNAVAILABLE", message }, { isSafe: true });
     });
     died.catch(() => undefined);
-    const progress = new StartProgress(this.#lastOutput, this.#context.starting);
+    const progress = new StartProgress(this.#process.lastOutput, this.#context.starting);
     try {
       this.#session = await Promise.race([opened, died, this.#authentication.blocked]);
       const { stored } = this.#session;
@@ -328,7 +316,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
 
   /** Creates the error for an agent that is running but did not become ready. */
   unready(why: string, code: ErrorCode = "AGENT_UNAVAILABLE"): AgentError {
-    const message = this.#explain(`did not become ready: ${safeMessage(this.#secrets.remove(why))}`);
+    const message = this.#process.explain(`did not become ready: ${safeMessage(this.#secrets.remove(why))}`);
     return new AgentError({ code, message }, { isSafe: true });
   }
 
@@ -416,7 +404,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
 
   /** Whether a stop forbids the agent to work. It does so until the next prompt, except for work that an earlier turn has left behind. */
   get #mustStayIdle(): boolean {
-    if (!this.#isStopped || this.#isShuttingDown) return false;
+    if (!this.#isStopped || this.#process.isShuttingDown) return false;
     if (this.#turn?.isCancelled) return true;
     return !this.#tasks.explainsWork && this.#terminals.running.length === 0;
   }
@@ -457,20 +445,18 @@ export class AcpInstance implements AgentInstance, RequestContext {
   }
 
   async close(): Promise<void> {
-    if (!this.#isShuttingDown) {
+    if (!this.#process.isShuttingDown) {
       this.#beginShutdown();
       this.cancel();
       await this.#unlessExited(this.#running, CANCEL_MS);
-      this.#group.stdin.end();
-      await this.#unlessExited(this.exited, EXIT_MS);
-      await this.#group.end(TERM_MS);
+      await this.#process.end(this.exited);
     }
     await this.exited;
   }
 
   async kill(): Promise<void> {
     this.#beginShutdown();
-    await Promise.all([this.#group.kill(), this.#terminals.killAll(), this.exited]);
+    await Promise.all([this.#process.kill(), this.#terminals.killAll(), this.exited]);
   }
 
   async #blocksOf(turn: AcpTurn, input: TurnInput): Promise<ContentBlock[]> {
@@ -544,7 +530,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
         this.#writer?.setCost(this.#usage.cost.state);
         this.#restorer?.contextUsed(update["used"]);
       }
-    } else if (isActive && !this.#isShuttingDown && !this.#isReplaying() && this.#lastTurn?.mapper.isRepeated(update) !== true) {
+    } else if (isActive && !this.#process.isShuttingDown && !this.#isReplaying() && this.#lastTurn?.mapper.isRepeated(update) !== true) {
       this.#pending.add(update);
       this.#requestTurn();
     }
@@ -554,7 +540,7 @@ export class AcpInstance implements AgentInstance, RequestContext {
   async #needTurn(): Promise<void> {
     this.#turn?.recordActivity();
     this.#runner.asked();
-    if (this.#turn !== null || this.#isShuttingDown || this.sessionId === null) return;
+    if (this.#turn !== null || this.#process.isShuttingDown || this.sessionId === null) return;
     const turn = this.#pending.turnForRequest();
     this.#requestTurn();
     await turn;
@@ -575,40 +561,24 @@ export class AcpInstance implements AgentInstance, RequestContext {
   }
 
   #beginShutdown(): void {
-    this.#isShuttingDown = true;
+    this.#process.isShuttingDown = true;
     this.#pending.passTo(null);
   }
 
   /** Waits until the agent has exited, stops everything that it started, and returns the reason for the exit. */
   async #watchExit(): Promise<TurnFailure | null> {
-    const broken = await Promise.race([this.#stream.finished, this.#group.ended.then(() => null)]);
-    if (broken !== null) await this.#group.kill();
-    // An agent that has closed its output cannot communicate any more. Kill it if it does not exit.
-    const exitStatus = await Promise.race([this.#group.ended, delay(EXIT_MS, null, { ref: false })]);
-    if (exitStatus === null) await this.#group.kill();
-    if (this.#isShuttingDown) await Promise.race([this.#stream.finished, delay(0, null, { ref: false })]);
-    else await this.#stream.backpressure.drain(this.#stream.finished);
+    const end = await this.#process.whenEnded(this.#stream);
     // If the prompt was already answered, the turn completes normally.
     this.#turn?.agentEnded();
     this.#tasks.close();
     this.#pending.passTo(null);
-    await Promise.race([this.#stderrRead, delay(this.#isShuttingDown ? 0 : STDERR_MS, null, { ref: false })]);
-    this.#group.stdout.destroy();
-    this.#group.stderr.destroy();
+    await this.#process.closeOutput();
     await this.#terminals.killAll();
     await this.#context.sandbox.close();
     void this.#turn?.hosted.close();
     this.#turn?.end("The agent exited before the tool call was completed.");
     this.#log.flush();
-    if (this.#isShuttingDown) return null;
-    if (broken !== null) return broken.failure;
-    if (exitStatus === null) return { code: "AGENT_FAILED", message: this.#explain("closed its standard output.") };
-    if (exitStatus.exitCode === 0 && !this.#prompts.isPrompted) return null;
-    return { code: "AGENT_FAILED", message: this.#explain(explainExit(exitStatus, this.#context.launchSettings.isolation)) };
-  }
-
-  #explain(what: string): string {
-    return programFailureMessage(this.#command, what, this.#lastOutput);
+    return this.#process.failureOf(end, this.#prompts.isPrompted);
   }
 
   /** Waits for a promise, but at most `ms`, and only while the agent is running. */
