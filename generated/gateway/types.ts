@@ -12212,6 +12212,8 @@ export interface StopTurn {
    * gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
    */
   idempotencyKey?: string;
+  /** The turn to stop. If another one is running, the message fails with `NO_ACTIVE_TURN`, so that a late stop cannot end the next turn. */
+  turnId?: TurnId;
 }
 
 /**

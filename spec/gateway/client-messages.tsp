@@ -301,6 +301,9 @@ model RunTurn {
 model StopTurn {
   ...SessionMessage<"stop_turn">;
   ...IdempotentMessage;
+
+  /** The turn to stop. If another one is running, the message fails with `NO_ACTIVE_TURN`, so that a late stop cannot end the next turn. */
+  turnId?: TurnId;
 }
 
 /**

@@ -61,8 +61,8 @@ export class TurnsService implements TurnsHandlers<SessionCall> {
   }
 
   /** @param responseFor returns the response to store with the change, by the ID of the turn; null if the request has no key */
-  async stopTurn({ type, sessionId }: StopTurnReceived, call: SessionCall, responseFor?: ResponseFor<string>) {
-    const turnId = await call.session.turn.stop(call.membership.userId, responseFor);
+  async stopTurn({ type, sessionId, turnId: only }: StopTurnReceived, call: SessionCall, responseFor?: ResponseFor<string>) {
+    const turnId = await call.session.turn.stop(call.membership.userId, responseFor, only);
     return { messageType: type, sessionId, turnId };
   }
 

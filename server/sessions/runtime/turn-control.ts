@@ -37,11 +37,13 @@ export class TurnControl {
   /**
    * Stops the running turn.
    *
+   * @param only the turn that the user means; by default any
    * @throws GatewayError NO_ACTIVE_TURN
    */
-  async stop(userId: string, responseFor: ResponseFor<string> = noResponse): Promise<string> {
+  async stop(userId: string, responseFor: ResponseFor<string> = noResponse, only?: string): Promise<string> {
     const { loop, log } = this.#options;
     const turnId = loop.state.awaited ?? this.#controllableTurn() ?? (await this.#rejectControl());
+    if (only !== undefined && only !== turnId) await log.reject(new GatewayError("NO_ACTIVE_TURN", "That turn is not running."));
     loop.dispatch({ kind: "stop", userId });
     log.storeResponse(responseFor(turnId));
     await log.whenPersisted();

@@ -168,6 +168,17 @@ test("stopping a turn ends it with the partial text, and only a running turn can
   expect(await client.refusal({ type: "stop_turn", sessionId })).toBe("NO_ACTIVE_TURN");
 });
 
+test("a late stop that names its turn does not end the next one", async () => {
+  const { agents, client, sessionId } = await joined();
+  const stop = { type: "stop_turn", sessionId, turnId: (await run(client, sessionId)).turnId };
+  await agents.next();
+  const { turnId } = await client.request({ type: "run_turn", sessionId, text: "Next", whenBusy: "queue" }, "ack");
+  await client.request(stop, "ack");
+  await agents.next();
+  expect(await client.refusal(stop)).toBe("NO_ACTIVE_TURN");
+  expect(await client.request({ ...stop, turnId }, "ack")).toMatchObject({ turnId });
+});
+
 test("an agent that does not stop in time is killed; the next turn starts another one", async () => {
   const { agents, client, sessionId } = await joined();
   const { turnId } = await run(client, sessionId);

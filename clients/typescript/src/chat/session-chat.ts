@@ -162,8 +162,9 @@ export class SessionChat {
 
   /** Stops the running turn, also if its prompt is still on its way. */
   async stop(): Promise<void> {
-    if (this.#state.view.activeTurn === null && this.#outgoing.size === 0) return;
-    await this.#client.stopTurn({ sessionId: this.#sessionId });
+    const { activeTurn } = this.#state.view;
+    if (this.#outgoing.size > 0) await this.#client.stopTurn({ sessionId: this.#sessionId });
+    else if (activeTurn !== null) await this.#client.stopTurn({ sessionId: this.#sessionId, turnId: activeTurn.turnId });
   }
 
   /** Answers a question or permission request. Resolves when the state shows the answer. */

@@ -447,6 +447,7 @@ class GatewayMethods(ABC):
         *,
         session_id: SessionId,
         idempotency_key: Optional[str] = None,
+        turn_id: Optional[TurnId] = None,
     ) -> Ack:
         """Stops the running turn. The agent is asked to end the turn and is killed if it does not do so within
         `agentStopTimeout`. After a turn that has completed with `background`, it ends that work by shutting the agent down. Otherwise it fails
@@ -459,6 +460,7 @@ class GatewayMethods(ABC):
         - idempotency_key: Unique key chosen by the client. A message that repeats a successful one with its key within `idempotencyTime` gets the same reply,
           and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
           gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
+        - turn_id: The turn to stop. If another one is running, the message fails with `NO_ACTIVE_TURN`, so that a late stop cannot end the next turn.
         """
         reply: Ack = await self.request(
             "stop_turn",
@@ -468,6 +470,7 @@ class GatewayMethods(ABC):
                 },
                 {
                     "idempotencyKey": idempotency_key,
+                    "turnId": turn_id,
                 },
             ),
         )

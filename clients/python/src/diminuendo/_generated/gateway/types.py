@@ -11474,6 +11474,8 @@ class StopTurn(TypedDict):
     and has no further effect. Fails with `CONFLICT` if the key was used for a different message, and with `OUTCOME_UNKNOWN` if the
     gateway failed while it handled the first one. Requires `idempotencyKeys` in `welcome`. The SDKs set it for you.
     """
+    turnId: NotRequired[TurnId]
+    """The turn to stop. If another one is running, the message fails with `NO_ACTIVE_TURN`, so that a late stop cannot end the next turn."""
 
 
 class StorageKinds(TypedDict):
