@@ -18,8 +18,8 @@ export interface Progress {
   readonly passed: string[];
 }
 
-/** An interruption loses at most one batch. */
-const BATCH_SIZES = { unit: 300, slow: 20 };
+/** An interruption loses at most one batch. Smaller ones would leave cores idle while their last file runs. */
+const BATCH_SIZES = { unit: 700, slow: 100 };
 
 /** Returns the arguments of `npm run` that check more than the test files do. */
 function commandsOf(seed: number): string[] {
@@ -41,13 +41,11 @@ export function resume(saved: Progress | null, code: string, seed: number | unde
   return { code, seed: seed ?? randomInt(10_000, 1_000_000_000), passed: [] };
 }
 
-/** Returns the files that have not passed, in batches of one suite. */
+/** Returns the files that have not passed, in batches of those of `npm test` and of slow ones. */
 export function batchesOf(files: readonly string[], { passed }: Progress): string[][] {
   const remaining = files.filter((path) => !passed.includes(path));
-  return [...Map.groupBy(remaining, suiteOf)].flatMap(([suite, paths]) => {
-    const size = BATCH_SIZES[suite === "unit" ? "unit" : "slow"];
-    return [...Map.groupBy(paths, (_, index) => Math.floor(index / size)).values()];
-  });
+  const kinds = Map.groupBy(remaining, (path) => (suiteOf(path) === "unit" ? "unit" : "slow"));
+  return [...kinds].flatMap(([kind, paths]) => [...Map.groupBy(paths, (_, index) => Math.floor(index / BATCH_SIZES[kind])).values()]);
 }
 
 /** Runs every test file in full, with a new seed and with files on a disk, and then the simulators and the real agents. */
@@ -69,7 +67,7 @@ export async function verifyRelease(seed?: number): Promise<void> {
   const batches = batchesOf(files, progress);
   for (const [index, batch] of batches.entries()) {
     const errors = run.errors.length;
-    await run.run(`batch ${index + 1} of ${batches.length}: ${suiteOf(batch[0] ?? "")}`, batch);
+    await run.run(`batch ${index + 1} of ${batches.length}`, batch);
     // Do not save results of other code. Only the commands may rewrite files.
     if (hashOfCheckout() !== code) return finish(progress.passed.length, [...run.failures, "The checkout has changed while tests ran."]);
     const results = batch.flatMap((path) => run.results.get(path) ?? []);
