@@ -7,6 +7,13 @@ import { BUILT_CONSOLE } from "../../server/transports/rest/pages/built-files.ts
 const { assets } = unpackAssets(await readFile(new URL(ASSET_PACK, BUILT_CONSOLE)));
 const contentOf = (name: string) => brotliDecompressSync(assets.get(name)?.brotli ?? "");
 const MAX_BYTES = 80 * 1024;
+/** Built-ins that Node.js has, but a browser of the build's `target` lacks. The build converts only syntax. */
+const TOO_NEW = [
+  /\b(?:URL\.parse|Promise\.try|RegExp\.escape|Error\.isError|Math\.sumPrecise|Iterator\.from|ReadableStream\.from)\(/g,
+  /\.(?:fromBase64|toBase64|fromHex|toHex|getOrInsert|getOrInsertComputed|bytes)\(/g,
+  /\.(?:(?:keys|values|entries)\(|matchAll\([^()]*)\)\.(?:map|filter|find|some|every|flatMap|reduce|forEach|take|drop|toArray)\(/g,
+  /\b(?:Temporal\.[A-Z]|new (?:URLPattern|Float16Array|Intl\.DurationFormat)\b)/g,
+];
 
 /** Returns the scripts that are loaded with one, by name. */
 async function loadedWith(name: string, found = new Map<string, string>()): Promise<Map<string, string>> {
@@ -40,4 +47,15 @@ test("formulas and diagrams add at most 2 MiB to the package, and come with thei
   expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThanOrEqual(2 * 2 ** 20);
   const licences = await readFile(new URL("licenses.txt", BUILT_CONSOLE), "utf8");
   for (const name of ["## katex", "## mermaid", "## preact", "d3-shape"]) expect(licences).toContain(name);
+});
+
+test("the scripts use no built-in that is too new for the browsers that the build and the manual name", async () => {
+  const textOf = (path: string) => readFile(new URL(path, import.meta.url), "utf8");
+  expect(await textOf("vite.config.ts")).toContain('target: ["chrome123", "firefox128", "safari17.5"]');
+  expect(await textOf("../../docs/guides/console.md")).toContain("Chrome 123, Firefox 128 or Safari 17.5");
+  const found = [...assets.keys()].flatMap((name) => {
+    const code = name.endsWith(".js") ? contentOf(name).toString() : "";
+    return TOO_NEW.flatMap((pattern) => code.match(pattern) ?? []).map((call) => `${name}: ${call}`);
+  });
+  expect(found).toEqual([]);
 });

@@ -28,7 +28,8 @@ export function ServersPage(): JSX.Element {
   const stored = edited === "new" || edited === null ? undefined : edited;
   const save = async (name: string, config: TenantMcpServerConfig) => {
     // The credentials were given for this program or host.
-    const isSame = stored !== undefined && (config.command ?? URL.parse(config.url ?? "")?.origin) === (stored.command ?? stored.origin);
+    const origin = config.url !== undefined && URL.canParse(config.url) ? new URL(config.url).origin : undefined;
+    const isSame = stored !== undefined && (config.command ?? origin) === (stored.command ?? stored.origin);
     const body = { ...config, ...(isSame ? { credentials: stored.credentials } : {}) };
     const condition = stored && (await ifUnchanged(stored, rest.mcpServers.read({ name }), stored));
     await requested(() => rest.mcpServers.write({ name, body, ...condition }));

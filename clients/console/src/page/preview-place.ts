@@ -10,7 +10,7 @@ const LOOPBACK = /^(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1?\])$/;
 
 /** Returns the place that an address such as `http://localhost:5173/cart` means within a session; null for other addresses. Pure. */
 export function placeOfUrl(address: string): PreviewPlace | null {
-  const url = URL.parse(address);
+  const url = URL.canParse(address) ? new URL(address) : null;
   if (url?.protocol !== "http:" || !LOOPBACK.test(url.hostname) || !Number(url.port)) return null;
   return { port: Number(url.port), page: url.pathname.replace(/^\/+/, "/") + url.search + url.hash };
 }
