@@ -17,7 +17,9 @@ test.each([
   [true, { command: "one\n".repeat(7) }, []],
   [false, { command: "one\n".repeat(8) }, []],
   [false, { command: "ls", env: "x".repeat(600) }, []],
-  [false, { command: "ls" }, [{ type: "text" as const, text: "More" }]],
+  [true, undefined, [{ type: "text" as const, text: "[current working directory /shop] (Install he)" }]],
+  [false, { command: "ls" }, [{ type: "text" as const, text: "more\n".repeat(7) }]],
+  [false, undefined, [{ type: "diff" as const, path: "a.txt", oldText: "", newText: "a" }]],
 ])("whether it can be answered beside others is %j for the input %j with the preview %j", (expected, input, content) => {
   expect(isBrief(subjectOf({ title: "Run", input, content }, {}))).toBe(expected);
 });

@@ -16,6 +16,7 @@ export function excerptOf(text: string): string {
 
 /** Whether a permission can be answered beside others: nothing that it allows is cut, or needs the room of the session's own page. Pure. */
 export function isBrief({ text, plan, details, content }: Subject): boolean {
-  const whole = [text, ...details.map(([name, value]) => `${name} ${value}`)].join("\n");
-  return plan === null && content.length === 0 && excerptOf(whole) === whole;
+  const texts = content.flatMap((block) => (block.type === "text" ? block.text : []));
+  const whole = [text, ...details.map(([name, value]) => `${name} ${value}`), ...texts].join("\n");
+  return plan === null && texts.length === content.length && excerptOf(whole) === whole;
 }

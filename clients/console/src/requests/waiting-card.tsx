@@ -13,7 +13,7 @@ import { useAnswering } from "./answering.ts";
 import { isBrief } from "./excerpt.ts";
 import { Options } from "./options.tsx";
 import { QuestionForm } from "./question-form.tsx";
-import { SubjectView, subjectIn } from "./subject-view.tsx";
+import { LongText, SubjectView, subjectIn } from "./subject-view.tsx";
 import { WaitingFrame, type WaitingFrameProps } from "./waiting-frame.tsx";
 
 /** A session that waits for a person, with the answers to its oldest request. A form without options opens the session instead. */
@@ -56,6 +56,7 @@ function Card({ frame, request, more }: CardProps): JSX.Element {
   return (
     <WaitingFrame {...frame} since={request.ts} card={answering.card}>
       {subject !== null && <SubjectView subject={subject} />}
+      {isWhole && subject?.content.map((block, index) => block.type === "text" && <LongText key={index} content={block.text} />)}
       {request.type === "question_requested" && <p dir="auto">{visibleText(request.question)}</p>}
       {may("session:write") && isWhole ? (
         <Options request={request} answering={answering} />
