@@ -34,6 +34,11 @@ export function distanceText({ ahead, behind }: BranchComparison): string {
   return [ahead > 0 && `${ahead} ahead`, behind > 0 && `${behind} behind`].filter(Boolean).join(", ") || "up to date";
 }
 
+/** Returns the comparison with a base, without the commits that the session has only inherited from the user's folder. Pure. */
+export function withoutUnpushed(base: BranchComparison, folder: BranchComparison | undefined): BranchComparison {
+  return folder?.name === base.name ? { ...base, ahead: Math.min(base.ahead, folder.ahead) } : base;
+}
+
 /** Pure. */
 export function operationText({ kind }: UnfinishedOperation): string {
   return kind === "uncommitted" ? "Unfinished update" : `Unfinished ${kind}`;

@@ -3,7 +3,7 @@ import { sh } from "../../../server/repositories/deliveries/testing/test-review.
 import { ADD_CALLER, RENAME, startLanding } from "../../../server/repositories/landings/testing/test-landings.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { expectGoodPage } from "./accessibility.ts";
-import { openConsole } from "./console-page.ts";
+import { DESK, openConsole, PHONE } from "./console-page.ts";
 
 test("a held repair is rejected, undone by a stop, restored, and lands only after a question", async () => {
   const { gateway, folder, work, land, until } = await startLanding();
@@ -20,6 +20,11 @@ test("a held repair is rejected, undone by a stop, restored, and lands only afte
   await expectGoodPage({ page, complaints });
   await button("Reject and try again").click();
   await bar.getByText("nobody has read").waitFor();
+  await page.setViewportSize(PHONE);
+  const newCode = page.locator(".changes .code pre");
+  await newCode.getByText("fee() { price; }").waitFor();
+  expect(await newCode.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+  await page.setViewportSize(DESK);
 
   await bar.getByRole("button", { name: "Stop" }).click();
   await bar.getByText("The repair is undone").waitFor();

@@ -13,6 +13,11 @@ interface CodeProps {
   readonly isComplete: boolean;
 }
 
+interface CodeBlockProps extends CodeProps {
+  /** Whether long lines wrap instead of scrolling. Set it for code that a person approves, so that none of it is out of sight. */
+  readonly wraps?: boolean;
+}
+
 /** Length from which code stays without colours, as they take too long. */
 const MAX_LENGTH = 100_000;
 
@@ -20,8 +25,8 @@ const MAX_LENGTH = 100_000;
 const PIECE = /(?:[^\n]*\n){200}|[\s\S]+$/g;
 
 /** A block of code with a button that copies it. */
-export const CodeBlock = memo(({ code, language, isComplete }: CodeProps) => (
-  <figure class="code">
+export const CodeBlock = memo(({ code, language, isComplete, wraps = false }: CodeBlockProps) => (
+  <figure class={wraps ? "code wrapped" : "code"}>
     <figcaption>
       <span>{language}</span>
       <CopyButton content={code} />

@@ -3,7 +3,7 @@ import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import type { BranchState, Session } from "#sdk";
 import type { SessionView } from "#sdk/view";
-import { comparisonsOf, distanceText, nextSide, operationText } from "../../../../shared/branch-text.ts";
+import { comparisonsOf, distanceText, nextSide, operationText, withoutUnpushed } from "../../../../shared/branch-text.ts";
 import { mayChange } from "../../gateway/may-change.ts";
 import { counted } from "../../page/format.ts";
 import { Button } from "../../ui/button.tsx";
@@ -56,10 +56,11 @@ export function BranchStatus({ session, view }: { session: Session; view: Sessio
 }
 
 function Summary({ state }: { state: BranchState }): JSX.Element {
-  const { operation, base, pushed, missingBase, warning } = state;
+  const { operation, base, folder, pushed, missingBase, warning } = state;
   if (operation !== undefined) return <span class="caution">{operationText(operation)}</span>;
   if (base === undefined || missingBase !== undefined) return <span class="caution">{missingBase ? "Base is gone" : "No base"}</span>;
-  const { ahead, behind } = base;
+  const distance = withoutUnpushed(base, folder);
+  const { ahead, behind } = distance;
   const conflicts = new Set([...(base.conflicts ?? []), ...(pushed?.conflicts ?? [])]).size;
   const arrows = [ahead > 0 && `↑${ahead}`, behind > 0 && `↓${behind}`].filter(Boolean).join(" ");
   const remarks = [
@@ -69,10 +70,10 @@ function Summary({ state }: { state: BranchState }): JSX.Element {
   ].filter(Boolean);
   return (
     <>
-      <span aria-hidden="true" title={distanceText(base)}>
+      <span aria-hidden="true" title={distanceText(distance)}>
         {arrows || (remarks.length === 0 && "Up to date")}
       </span>
-      <span class="unseen">Branch: {distanceText(base)} </span>
+      <span class="unseen">Branch: {distanceText(distance)} </span>
       {arrows !== "" && remarks.length > 0 && <span aria-hidden="true">·</span>}
       {remarks.length > 0 && <span class="caution">{remarks.join(" · ")}</span>}
     </>

@@ -35,7 +35,7 @@ export function UnreviewedPatch({ warning, ...range }: { warning: string; sessio
         {warning}
       </p>
       <Failure message={problem} onRetry={reload} />
-      {patch !== null && <CodeBlock code={patch} language="diff" isComplete />}
+      {patch !== null && <CodeBlock code={patch} language="diff" isComplete wraps />}
     </>
   );
 }
