@@ -11,6 +11,8 @@ import { TestMemory, type TreeResult } from "../test-memory.ts";
 import { Delay, Hold, type Step } from "./step.ts";
 
 const NOT_RUN = "The test command did not run.";
+/** Minimum duration in ms for which a further run of a step gets its own estimate. Renewing a shorter one would keep promising the end. */
+const MIN_RENEWED_MS = 120_000;
 
 /** The parts of a step that any worker has. */
 export type TestStep = Pick<Step, "parts" | "key" | "landing">;
@@ -42,6 +44,7 @@ export class CandidateRuns {
   readonly #tenantId: string;
   readonly #run: RunTests;
   readonly #memory: TestMemory;
+  #hasEstimate = false;
 
   constructor(step: TestStep, run: RunTests) {
     this.#step = step;
@@ -82,7 +85,10 @@ export class CandidateRuns {
   async attempt(code: string, tests = code, before?: TreeResult): Promise<TreeResult> {
     const { parts, key } = this.#step;
     const [expectedMs, startedAt] = [await this.#memory.lastDuration(), parts.now()];
-    if (expectedMs !== undefined) await parts.store.apply(key, { type: "run_started", expectedMs });
+    if (expectedMs !== undefined && (!this.#hasEstimate || expectedMs >= MIN_RENEWED_MS)) {
+      this.#hasEstimate = true;
+      await parts.store.apply(key, { type: "run_started", expectedMs });
+    }
     const run = await this.#run(code, tests);
     if (run.cause === "disk_full") throw new Delay("disk_full", "The gateway's disk is full, so the tests cannot run.");
     if (run.cause === "setup_failed" && reportsUnreachable(run.output)) {
