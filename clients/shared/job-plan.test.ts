@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Landing, NewLanding, NewSession, RestClient } from "#sdk";
-import { jobsOfPlan, startPlan, stopJob } from "./job-plan.ts";
+import { countTasks, jobsOfPlan, startPlan, stopJob } from "./job-plan.ts";
 import { planTerms } from "./job-terms.ts";
 
 const task = (name: string, ...after: string[]) => ({ name, prompt: `Do ${name}.`, after });
@@ -89,6 +89,7 @@ test("a repeated start adds only the missing tasks, and one after a stop is a ne
   failures.add("Do b.");
   await expect(start()).rejects.toThrow('The task "b" cannot start. No credits.\n1 task has started');
   expect([...sessions.keys()]).toEqual(["s", "a0"]);
+  expect(await countTasks(rest, [...landings, { sessionId: "without a job" } as Landing])).toBe(4);
   const { job } = await start();
   expect((await start()).job).toBe(job);
   expect(landings.map(({ sessionId, after }) => `${sessionId}: ${after}`)).toEqual(["a0: ", "b2: a0", "c3: a0,b2"]);

@@ -41,6 +41,19 @@ export async function jobLandings(rest: RestClient, job: string): Promise<Landin
   return latestLandings(await Array.fromAsync(rest.landings.list({ job, limit: 100 }))).reverse();
 }
 
+/** Returns the number of the tasks of some whole jobs and other landings. It includes those that a start has not created yet. */
+export async function countTasks(rest: RestClient, landings: readonly Landing[]): Promise<number> {
+  let total = 0;
+  for (const [job, tasks] of Map.groupBy(landings, ({ job }) => job)) {
+    const { sessionId } = tasks[0] as Landing;
+    const metadata: Record<string, unknown> = job === undefined ? {} : (await rest.sessions.read({ sessionId })).body.metadata;
+    // Other clients can name a job too, and have their own metadata.
+    const planned = metadata["job"] === job ? metadata["taskCount"] : undefined;
+    total += typeof planned === "number" ? Math.max(planned, tasks.length) : tasks.length;
+  }
+  return total;
+}
+
 /** Starts the landing of a session that was created for it. If that fails, deletes the session, unless it has a landing all the same. */
 export async function landOrDelete<Answer>(rest: RestClient, sessionId: string, land: () => PromiseLike<Answer>): Promise<Answer> {
   try {
@@ -59,7 +72,7 @@ export async function startPlan(rest: RestClient, plan: TaskPlan, terms: PlanTer
   for (const each of existing) started.set((await rest.sessions.read({ sessionId: each.sessionId })).body.metadata["task"], each);
   for (const [index, { name, prompt, after, changesTests = [] }] of plan.tasks.entries()) {
     if (started.has(name)) continue;
-    const session = { ...terms.sessions[index], name, metadata: { job, task: name } };
+    const session = { ...terms.sessions[index], name, metadata: { job, task: name, taskCount: plan.tasks.length } };
     const earlier = [...new Set(after)].flatMap((each) => started.get(each)?.sessionId ?? []);
     try {
       started.set(name, await startTask(rest, session, { ...terms.landing, job, task: prompt, after: earlier, changesTests }));

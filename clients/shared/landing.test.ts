@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Landing, LandingQueue, LandingStep } from "#sdk";
-import { isBehindHold, landingDetail, landingPlace, landingSummary, remainingTests } from "./landing.ts";
+import { isBehindHold, landingDetail, landingPlace, landingStep, landingSummary, remainingTests } from "./landing.ts";
 
 const landing = (fields: Partial<Landing>) => ({ state: "landed", repairs: 0, steps: [], ...fields }) as Landing;
 const steps = (...kinds: LandingStep["kind"][]) => kinds.map((kind) => ({ at: "", kind, text: `<${kind}>` }));
@@ -78,6 +78,15 @@ test("the summary of a job names unread work, the total cost, and the tasks behi
   expect(landingSummary(all.map(landing))).toBe(
     "1 of 6 landed, 1 unread. 1 is held. 2 wait behind a held task. 1 is waiting. 1 is in progress. Total cost: 2 credits.",
   );
+});
+
+test("a landing that stalls until a person acts is not in progress, and one behind it still waits", () => {
+  const stalled = (["working", "repairing", "reviewing", "checking", "waiting"] as const).map((state) =>
+    landing({ state, needsPerson: true }),
+  );
+  const all = [...stalled, landing({ state: "working" })];
+  expect(all.map(landingStep)).toEqual(["needs you", "needs you", "needs you", "needs you", "waiting", "working"]);
+  expect(landingSummary(all)).toBe("0 of 6 landed. 4 need you. 1 is waiting. 1 is in progress.");
 });
 
 test("looking for a hold reads each task once, even if each one is after all earlier ones", () => {

@@ -12,8 +12,15 @@ export function isOpenLanding(status: Pick<LandingStatus, "state"> | undefined):
   return status !== undefined && !["landed", "ready", "stopped"].includes(status.state);
 }
 
+/** Whether a landing in progress has stalled until a person acts. A waiting one has not, because its cause is another session. Pure. */
+export function isStalled({ state, needsPerson }: Pick<Landing, "state" | "needsPerson">): boolean {
+  return needsPerson === true && state !== "waiting";
+}
+
 /** Words the step of a landing, for example "repair 1 of 3". Pure. */
-export function landingStep({ state, round, maxRounds }: LandingStatus): string {
+export function landingStep(landing: LandingStatus & Pick<Landing, "needsPerson">): string {
+  const { state, round, maxRounds } = landing;
+  if (isStalled(landing)) return "needs you";
   return state === "repairing" ? `repair ${round} of ${maxRounds}` : state;
 }
 
@@ -104,10 +111,14 @@ export function landingFinding({ path, line, effect, claim }: LandingFinding): s
   return `${path}${line === undefined ? "" : `:${line}`} (${EFFECTS[effect] ?? effect}): ${claim}`;
 }
 
-/** Says how many landings have landed, are unread, were repaired and wait, and what they have cost. Pure. */
-export function landingSummary(landings: readonly Landing[]): string {
-  const having = (...states: LandingState[]) => landings.filter(({ state }) => states.includes(state));
-  const sentence = ({ length }: readonly Landing[], one: string, many: string) => length > 0 && `${counted(length, one, many)}.`;
+/**
+ * Says how many landings have landed, are unread, were repaired and wait, and what they have cost. Pure.
+ * @param planned number of the tasks, including those whose sessions do not exist
+ */
+export function landingSummary(landings: readonly Landing[], planned = 0): string {
+  const total = Math.max(planned, landings.length);
+  const having = (...states: LandingState[]) => landings.filter((each) => states.includes(each.state) && !isStalled(each));
+  const sentence = ({ length }: { readonly length: number }, one: string, many: string) => length > 0 && `${counted(length, one, many)}.`;
   const repaired = having("landed").filter(({ repairs }) => repairs > 0).length;
   const unread = having("landed").filter(({ isUnread }) => isUnread).length;
   const { behind = [], other = [] } = Object.groupBy(having("waiting"), (each) => (isBehindHold(each, landings) ? "behind" : "other"));
@@ -116,13 +127,15 @@ export function landingSummary(landings: readonly Landing[]): string {
   );
   const cost = costOf(landings);
   return [
-    `${having("landed").length} of ${landings.length} landed${repaired > 0 ? `, ${repaired} after repairs` : ""}${unread > 0 ? `, ${unread} unread` : ""}.`,
+    `${having("landed").length} of ${total} landed${repaired > 0 ? `, ${repaired} after repairs` : ""}${unread > 0 ? `, ${unread} unread` : ""}.`,
     sentence(having("ready"), "is ready to merge", "are ready to merge"),
     sentence(having("held"), "is held", "are held"),
+    sentence(landings.filter(isStalled), "needs you", "need you"),
     sentence(behind, "waits behind a held task", "wait behind a held task"),
     sentence(other, "is waiting", "are waiting"),
     sentence(having("working", "queued", "testing", "reviewing", "repairing", "checking", "merging"), "is in progress", "are in progress"),
     sentence(having("stopped"), "was stopped", "were stopped"),
+    sentence({ length: total - landings.length }, "has no session", "have no session"),
     cost && (hasTasks ? `Total cost: ${cost}.` : `Repairs cost ${cost}.`),
   ]
     .filter(Boolean)

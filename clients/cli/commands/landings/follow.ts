@@ -19,6 +19,15 @@ type Gateway = Pick<Clients, "rest" | "gateway">;
 /** Exit codes by the short IDs of the sessions for which the command has failed. */
 type Failures = Map<string, ExitCode>;
 
+interface FollowOptions {
+  readonly waits?: boolean;
+  /** Whether a terminal gets a table that changes in place. */
+  readonly showsTable?: boolean;
+  readonly failures?: Failures;
+  /** Number of the tasks, including those that a start has not created yet. They are followed once they exist. */
+  readonly planned?: number;
+}
+
 /** Starts a landing for each session in order, and prints their steps until all have ended or are held. */
 export async function startAndFollow(
   clients: Gateway,
@@ -44,15 +53,11 @@ export async function startAndFollow(
   return job === undefined ? result : { ...result, footer: [result.footer, followAdvice(job)].filter(Boolean).join("\n") };
 }
 
-/**
- * Prints the steps of landings until each has ended, is held or waits behind a held one.
- *
- * @param options with `showsTable`, a terminal gets a table that changes in place
- */
+/** Prints the steps of landings until each has ended, is held or waits behind a held one. */
 export async function followLandings(
   { rest, gateway }: Gateway,
   first: readonly Landing[],
-  { waits = true, showsTable = false, failures = new Map() }: { waits?: boolean; showsTable?: boolean; failures?: Failures },
+  { waits = true, showsTable = false, failures = new Map(), planned = 0 }: FollowOptions,
 ): Promise<Result> {
   process.once("SIGINT", interrupted);
   const hasTable = showsTable && process.stderr.isTTY;
@@ -68,7 +73,8 @@ export async function followLandings(
     // One request for all of them stays within the rate limit.
     open = await Array.fromAsync(rest.landings.list({ open: true, limit: 100 }));
     const next = landings.map((each) => (isOpenLanding(each) ? (open.find(({ id }) => id === each.id) ?? readEnded(each)) : each));
-    landings = (await Promise.all(next)).flat();
+    const added = landings.length < planned ? furtherTasks(landings, open) : [];
+    landings = [...(await Promise.all(next)).flat(), ...added];
     atWork = landings.some(({ state }) => ["working", "repairing", "reviewing"].includes(state)) ? await sessionsAtWork(rest) : [];
     return { body: landings };
   };
@@ -81,7 +87,7 @@ export async function followLandings(
   };
   await follow(wait, {
     progressOf(all) {
-      const summary = harmless(`${landingSummary(all)} ${remainingTests(all, Date.now())}`);
+      const summary = harmless(`${landingSummary(all, planned)} ${remainingTests(all, Date.now())}`);
       return hasTable ? liveTable(all, summary, process.stderr) : summary;
     },
     notesOf(all) {
@@ -98,11 +104,17 @@ export async function followLandings(
     },
   });
   if (waits) process.stderr.write("\n");
-  const isDone = !waits || landings.every(({ state }) => state === "landed" || state === "ready");
+  const isDone = !waits || (landings.length >= planned && landings.every(({ state }) => state === "landed" || state === "ready"));
   const [exitCode = isDone ? EXIT.done : EXIT.unfinished] = failures.values();
   if (landings.length === 0) return { json: [], exitCode };
   const warning = `The command has failed for ${[...failures.keys()].join(", ")}; see above.`;
-  return { ...landingsResult(landings), ...(failures.size > 0 && { warning }), exitCode };
+  return { ...landingsResult(landings, planned), ...(failures.size > 0 && { warning }), exitCode };
+}
+
+/** Returns the other tasks of the jobs of some landings, oldest first. Pure. @param open newest first */
+function furtherTasks(known: readonly Landing[], open: readonly Landing[]): Landing[] {
+  const [jobs, sessionIds] = [new Set(known.map(({ job }) => job)), new Set(known.map(({ sessionId }) => sessionId))];
+  return open.filter(({ job, sessionId }) => job !== undefined && jobs.has(job) && !sessionIds.has(sessionId)).reverse();
 }
 
 /** Says that the agent of a landing or its reviewer needs an answer, or is paused; undefined otherwise. Pure. */

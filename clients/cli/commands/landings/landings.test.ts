@@ -66,6 +66,26 @@ test("the list shows the place in the queue, and the commands for a waiting land
   expect(footer).toContain("diminuendo landings retry aaaa");
 });
 
+/** A gateway with the plan "Shop" of three tasks, of which only the first exists at the start. */
+function startingJob() {
+  const job = "Shop 0a9405";
+  const task = (id: string, state: LandingState) => ({ ...landing(state), id, sessionId: id, job });
+  const list = (query: { job?: string; open?: boolean }) =>
+    query.open ? [task("bbbb", "ready")] : (query.job ?? job) === job ? [task("aaaa", "testing")] : [];
+  const landings = { list, read: async () => ({ body: task("aaaa", "landed") }) };
+  return { landings, sessions: { read: async () => ({ body: { metadata: { job, taskCount: 3 } } }) } };
+}
+
+test("the list finds a job by the name of its plan, and counts the tasks that do not exist yet", async () => {
+  const { text } = await run("landings list", "--job Shop", startingJob());
+  expect(text).toContain("0 of 3 landed. 1 is in progress. 2 have no session.");
+});
+
+test("follow adds the tasks that are created meanwhile, and does not succeed while one is missing", async () => {
+  const text = expect.stringContaining("1 of 3 landed. 1 is ready to merge. 1 has no session.");
+  expect(await run("landings follow", "Shop", startingJob())).toMatchObject({ exitCode: 5, text });
+});
+
 test("retry continues the latest landing", async () => {
   const landings = { list: async () => ({ body: { items: [landing("waiting")] } }), retry: answer("queued") };
   expect(await run("landings retry", "aaaa --no-wait", { landings })).toMatchObject({ exitCode: 0 });

@@ -1,7 +1,7 @@
 import type { Landing, NewLanding, RestClient } from "#sdk";
 import { collect } from "../../../shared/collect.ts";
-import { jobLandings, jobsOfPlan, stopJob } from "../../../shared/job-plan.ts";
-import { isOpenLanding } from "../../../shared/landing.ts";
+import { countTasks, jobLandings, jobsOfPlan, stopJob } from "../../../shared/job-plan.ts";
+import { isOpenLanding, latestLandings } from "../../../shared/landing.ts";
 import { command } from "../../command.ts";
 import { CommandError, UsageError } from "../../errors.ts";
 import { EXIT } from "../../exit-codes.ts";
@@ -27,8 +27,11 @@ const LIST = command({
     job: { value: "NAME", about: "only those of this job" },
     limit: { value: "N", about: "maximum number of landings (default: 50)", isCount: true },
   },
-  run: async ({ options: { open, job, limit = 50 }, rest }) =>
-    landingsResult(await collect(rest.landings.list({ open, ...(job !== undefined && { job }) }), limit)),
+  async run({ options: { open, job, limit = 50 }, rest }) {
+    const landings = await collect(rest.landings.list({ open, ...(job !== undefined && { job: await resolveJob(rest, job) }) }), limit);
+    const isWholeJob = job !== undefined && !open && landings.length < limit;
+    return landingsResult(landings, isWholeJob ? await countTasks(rest, latestLandings(landings).reverse()) : 0);
+  },
 });
 
 export const COMMANDS = [
@@ -71,7 +74,8 @@ export const COMMANDS = [
     arguments: [{ ...JOB, isOptional: true }],
     async run({ args: [job], rest, gateway }) {
       const landings = job === "" ? await currentLandings(rest) : await jobLandings(rest, await resolveJob(rest, job));
-      return landings.length === 0 ? landingsResult([]) : followLandings({ rest, gateway }, landings, { showsTable: true });
+      if (landings.length === 0) return landingsResult([]);
+      return followLandings({ rest, gateway }, landings, { showsTable: true, planned: await countTasks(rest, landings) });
     },
   }),
   command({
@@ -160,7 +164,8 @@ export const COMMANDS = [
       const job = await resolveJob(rest, name);
       await stopJob(rest, job);
       const landings = await jobLandings(rest, job);
-      return { ...landingsResult(landings), exitCode: landings.some(isOpenLanding) ? EXIT.unfinished : EXIT.done };
+      const result = landingsResult(landings, await countTasks(rest, landings));
+      return { ...result, exitCode: landings.some(isOpenLanding) ? EXIT.unfinished : EXIT.done };
     },
   }),
   {

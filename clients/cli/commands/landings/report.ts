@@ -5,6 +5,7 @@ import { wrap, wrapLines } from "../../../../packages/strings/wrap-text.ts";
 import {
   FIX_COMMAND_ADVICE,
   isOpenLanding,
+  isStalled,
   landingDetail,
   landingFinding,
   landingPlace,
@@ -67,7 +68,8 @@ export function liveTable(landings: readonly Landing[], summary: string, screen:
   const shown = landings.length <= room ? landings : landings.filter(isOpenLanding).slice(0, room);
   const subjectLength = Math.min(SUBJECT_LENGTH, Math.max(10, Math.floor(screen.columns / 3.5)));
   const rows = shown.map((each) => {
-    const row = [shortId(each.sessionId), oneLine(each.subject, subjectLength), each.state.padEnd("repairing".length)];
+    const step = isStalled(each) ? landingStep(each) : each.state;
+    const row = [shortId(each.sessionId), oneLine(each.subject, subjectLength), step.padEnd("repairing".length)];
     return [...row, oneLine(landingDetail(each).replace(/^It waits /, ""), screen.columns)];
   });
   const lines = columns(rows).split("\n");
@@ -81,8 +83,8 @@ function holdAdvice({ sessionId, isTaskDue, reason }: Landing): string {
   return `${reason === "other_tasks" ? "Start it without the earlier task" : "Continue its task"} with: diminuendo landings approve ${id}`;
 }
 
-/** Returns a table of landings with their summary. */
-export function landingsResult(landings: readonly Landing[]): Result {
+/** Returns a table of landings with their summary. @param planned see `landingSummary` */
+export function landingsResult(landings: readonly Landing[], planned = 0): Result {
   if (landings.length === 0) return { json: [], note: "No landings." };
   const table = landingRows(landings).join("\n");
   const latest = latestLandings(landings);
@@ -90,7 +92,7 @@ export function landingsResult(landings: readonly Landing[]): Result {
   const footer = [...held.map(holdAdvice), waitAdvice(landings) ?? []].flat().join("\n");
   return {
     json: landings,
-    text: `${table}\n\n${wrapLines(harmless(landingSummary(latest)), process.stdout.columns)}`,
+    text: `${table}\n\n${wrapLines(harmless(landingSummary(latest, planned)), process.stdout.columns)}`,
     ...(footer !== "" && { footer }),
   };
 }

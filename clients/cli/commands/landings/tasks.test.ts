@@ -28,6 +28,11 @@ test("a prompt can neither hide text nor pose as a term of the plan", () => {
   expect(text).not.toContain("\u001b");
 });
 
+test("the table shows a task that needs a person", () => {
+  const task = { sessionId: "aaaa", subject: "Fix", state: "working", needsPerson: true, repairs: 0, steps: [] } as unknown as Landing;
+  expect(liveTable([task], "Summary.", { columns: 80, rows: 24 })).toMatch(/^aaaa {2}Fix {2}needs you/);
+});
+
 test("the table fits into the terminal, and omits ended tasks first", () => {
   const task = (state: string) => ({ sessionId: "aaaa", subject: "Fix", state, message: "Long. ".repeat(20), repairs: 0, steps: [] });
   const landings = ["landed", "landed", "landed", "working"].map(task) as unknown as Landing[];

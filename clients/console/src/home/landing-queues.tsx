@@ -2,8 +2,8 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Landing, Session } from "#sdk";
 import { counted } from "../../../shared/counted.ts";
-import { stopJob } from "../../../shared/job-plan.ts";
-import { isOpenLanding, landingDetail, landingStep, landingSummary } from "../../../shared/landing.ts";
+import { countTasks, stopJob } from "../../../shared/job-plan.ts";
+import { isOpenLanding, isStalled, landingDetail, landingStep, landingSummary } from "../../../shared/landing.ts";
 import { visibleText } from "../content/visible-text.tsx";
 import { identity, may } from "../gateway/client.ts";
 import { mayChange } from "../gateway/may-change.ts";
@@ -84,7 +84,7 @@ function JobSection({ job, tasks }: { job: string; tasks: readonly Landing[] }):
     <section class="landing-job" aria-label={job}>
       <header>
         <h2 dir="auto">{visibleText(job)}</h2>
-        <p role="status">{landingSummary(tasks)}</p>
+        <JobSummary tasks={tasks} />
       </header>
       {open.length === 0 && <DismissButton landings={tasks} />}
       {open.length > 0 && may("session:write") && <Button onClick={() => setStopping(true)}>Stop all</Button>}
@@ -104,6 +104,14 @@ function JobSection({ job, tasks }: { job: string; tasks: readonly Landing[] }):
       )}
     </section>
   );
+}
+
+/** The summary of a job. It appears once the size of the plan is known, because the tasks are created one by one. */
+function JobSummary({ tasks }: { tasks: readonly Landing[] }): JSX.Element {
+  const first = tasks.find(({ job }) => job !== undefined);
+  const { value: planned, problem } = useLoaded(() => countTasks(rest, first === undefined ? [] : [first]), [first?.sessionId]);
+  if (problem !== null) return <Problem message={`The summary was not loaded. ${problem.message}`} />;
+  return <p role="status">{planned !== null && landingSummary(tasks, planned)}</p>;
 }
 
 function DismissButton({ landings }: { landings: readonly Landing[] }): JSX.Element {
@@ -170,7 +178,7 @@ function landingRow(landing: Landing): JSX.Element {
         </p>
         <LandingPlace landing={landing} />
       </div>
-      <span class={state === "held" ? "needs-you" : "soft"}>{landingStep(landing)}</span>
+      <span class={state === "held" || isStalled(landing) ? "needs-you" : "soft"}>{landingStep(landing)}</span>
     </li>
   );
 }

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Landing, LandingStatus, Session } from "#sdk";
-import { isOpenLanding, landingStep, newTestsText } from "../../../shared/landing.ts";
+import { isOpenLanding, isStalled, landingStep, newTestsText } from "../../../shared/landing.ts";
 import { Elapsed } from "../content/elapsed.tsx";
 import { TestOutput } from "../content/test-result.tsx";
 import { visibleText } from "../content/visible-text.tsx";
@@ -33,7 +33,8 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
   const key = { sessionId: session.id, landingId: landing.id };
   const files = route.value.page === "changes" ? shownFiles.value : null;
   // The effect of a decision depends on the details, so those of an earlier state must not offer one.
-  const held = state === "held" && details?.state === state && details.message === message && mayChange(session) ? details : undefined;
+  const current = details?.state === state && details.message === message ? details : undefined;
+  const held = state === "held" && mayChange(session) ? current : undefined;
   const checks =
     details && [newTestsText(details), details.isUnread && "Unread: no person and no agent reviews this work."].filter(Boolean).join(" ");
   const decide = async () => {
@@ -42,9 +43,9 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
     await rest.landings.approve({ ...key, body: { tree: files.tree } }).finally(files.reload);
   };
   return (
-    <div class={`landing-bar ${state === "held" || (state === "landed" && message) ? "attention" : ""}`}>
+    <div class={`landing-bar ${state === "held" || isStalled(current ?? landing) || (state === "landed" && message) ? "attention" : ""}`}>
       <p role="status">
-        <strong>{state === "landed" ? "Landed" : `Landing: ${landingStep(landing)}`}</strong>{" "}
+        <strong>{state === "landed" ? "Landed" : `Landing: ${landingStep(current ?? landing)}`}</strong>{" "}
         {message && <LinkedText text={`· ${message}`} landing={details} />}
       </p>
       {details?.state === "testing" && (
