@@ -21,18 +21,22 @@ test.each([
   ["a repaired landing keeps its turn", [{ paths: ["log"] }, { ...REPAIRING, phase: "queue" }], "b"],
   ["nobody waits for a person", [{ ...REPAIRING, isPaused: true }, { paths: ["log"] }], "b"],
   ["a failed landing waits for the others", [{ deferredAt: 5 }, { phase: "repair" }, {}], "c"],
-  ["but not for held, failed or later ones", [{ deferredAt: 5 }, { phase: "held" }, { deferredAt: 4 }, { createdAt: 6 }], "cad"],
+  ["and for the merge of a batch", [{ deferredAt: 5 }, { phase: "merge", entry: {} }], ""],
+  ["but not for repairs, reviews or a server", [{ deferredAt: 5 }, { phase: "repair" }, { phase: "review" }, { phase: "prepare" }], "a"],
+  ["nor for held, failed or later ones", [{ deferredAt: 5 }, { phase: "held" }, { deferredAt: 4 }, { createdAt: 6 }], "cad"],
   ["nor for one that waits for it", [{ ...REPAIRING, phase: "queue", deferredAt: 5 }, { paths: ["log"] }], "a"],
 ])("%s", (_name, fields, expected) => {
   expect(ids(readyIn(queueOf(...fields)))).toBe(expected);
 });
 
-test("a failed landing goes behind only those that can still change the base", () => {
+test("a failed landing goes behind only those that can land now", () => {
   const mayHelp = (other: object) => {
     const queue = queueOf({ phase: "test" }, other);
     return othersMayHelp(queue[0] as StoredLanding, queue);
   };
-  expect([{}, { phase: "wait" }, { deferredAt: 1 }, { way: "pull_request" }].map(mayHelp)).toEqual([true, false, false, false]);
+  const task = { approval: { isInAdvance: true, head: "base" } };
+  expect([{}, { ...task, cleared: "reviewed" }].filter((other) => !mayHelp(other))).toEqual([]);
+  expect([{ phase: "wait" }, { phase: "repair" }, task, { deferredAt: 1 }, { way: "pull_request" }].filter(mayHelp)).toEqual([]);
 });
 
 test("a free lane goes to the next landing, and the members of a batch show its run", () => {

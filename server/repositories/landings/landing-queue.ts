@@ -3,7 +3,7 @@ import type { LandingQueue } from "../../../generated/gateway/types.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { isoTime } from "../../core/util/text.ts";
 import type { LandingEvent } from "./landing-events.ts";
-import { candidateOf, type StoredLanding } from "./stored-landing.ts";
+import { candidateOf, isAllUnread, type StoredLanding } from "./stored-landing.ts";
 
 /** The open landings of one repository and base, oldest first. */
 export type Queue = readonly StoredLanding[];
@@ -17,7 +17,7 @@ export function blockerOf(landing: StoredLanding, queue: Queue): StoredLanding |
   return holderOfTurn(landing, queue) ?? queue.find(goesFirst);
 }
 
-/** Whether the tests of a landing may pass once the others have landed. */
+/** Whether the tests of a landing may pass once the others that can land now have landed. */
 export function othersMayHelp({ id, way }: StoredLanding, queue: Queue): boolean {
   return way !== "pull_request" && queue.some((other) => other.id !== id && mayHelp(other, queue));
 }
@@ -102,7 +102,13 @@ function holderOfTurn(landing: StoredLanding, queue: Queue): StoredLanding | und
 /** Landings that wait for a turn do not count, so that no two landings wait for each other. */
 function mayHelp(landing: StoredLanding, queue: Queue): boolean {
   const { way, deferredAt } = landing;
-  return way !== "pull_request" && deferredAt === undefined && isActive(landing) && holderOfTurn(landing, queue) === undefined;
+  return way !== "pull_request" && deferredAt === undefined && canLandNow(landing) && holderOfTurn(landing, queue) === undefined;
+}
+
+/** Whether a landing needs only the lane. Waiting for a repair or a review would leave that idle. */
+function canLandNow(landing: StoredLanding): boolean {
+  const { phase, hasLane, entry } = landing;
+  return (phase === "queue" || hasLane || entry !== undefined) && !isAllUnread(landing);
 }
 
 function isActive({ phase, isPaused }: StoredLanding): boolean {
