@@ -79,6 +79,12 @@ export class ComparisonStore {
     return isListed ? [...own, parent] : own;
   }
 
+  /** Returns the session of the attempt that was kept in the newest decided comparison of a session; undefined if there is none. */
+  async keptAttemptOf(tenantId: string, sessionId: string): Promise<string | undefined> {
+    const all = await this.#query(tenantId, `SELECT ${NAMES} FROM comparisons WHERE session_id = ? ORDER BY number DESC`, [sessionId]);
+    return all.find(({ state }) => state === "kept")?.progress.keptSessionId ?? undefined;
+  }
+
   /** Returns the comparison in which a session is an attempt; null if there is none. */
   async #ofAttempt(tenantId: string, sessionId: string): Promise<Numbered | null> {
     const sql = `SELECT ${NAMES} FROM comparisons WHERE id = (SELECT comparison_id FROM comparison_attempts WHERE session_id = ?)`;

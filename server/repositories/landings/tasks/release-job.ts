@@ -4,6 +4,7 @@ import { invalidField } from "../../../core/request/gateway-error.ts";
 import { maySee } from "../../../core/request/session-access.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
 import { readSessions } from "../../../sessions/session-store.ts";
+import { ComparisonStore } from "../../comparisons/comparison-store.ts";
 import { SHORT_JOB } from "../../jobs/job-kinds.ts";
 import type { LandingParts } from "../landing-parts.ts";
 import { RELEASE_JOB, type ReleaseInput, releaseTasks } from "../landing-store.ts";
@@ -58,10 +59,16 @@ export async function admitPredecessors(
   });
 }
 
-async function readPredecessors({ storage, store }: LandingParts, tenantId: string, ids: readonly string[]): Promise<Predecessors> {
-  const found = new Map<string, Predecessor>();
-  // The landing is read last, because a session is archived only after it has landed.
-  for (const record of await readSessions(storage, tenantId, ids))
-    found.set(record.id, { record, landing: await store.latest(tenantId, record.id) });
-  return found;
+/** Also reads the kept attempts that continue these sessions. */
+async function readPredecessors(parts: LandingParts, tenantId: string, ids: readonly string[]): Promise<Predecessors> {
+  const { storage, store, now } = parts;
+  const [found, comparisons] = [new Map<string, Predecessor>(), new ComparisonStore(storage, now)];
+  // The record is read first, because a session is archived only after it has landed, or after its attempt was kept.
+  for (const record of await readSessions(storage, tenantId, ids)) {
+    const landing = await store.latest(tenantId, record.id);
+    const isGivenUp = record.archived && landing?.phase !== "landed";
+    found.set(record.id, { record, landing, keptId: isGivenUp ? await comparisons.keptAttemptOf(tenantId, record.id) : undefined });
+  }
+  const kept = [...found.values()].flatMap(({ keptId }) => (keptId === undefined || found.has(keptId) ? [] : keptId));
+  return kept.length === 0 ? found : new Map([...found, ...(await readPredecessors(parts, tenantId, kept))]);
 }

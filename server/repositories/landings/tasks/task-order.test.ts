@@ -51,6 +51,18 @@ test.each([
   });
 });
 
+test("a kept attempt replaces its archived origin, unless it is private or waits for the task", () => {
+  const a = { ...session(null, { archived: true }), keptId: "kept" };
+  const checkWith = (kept: Predecessor) =>
+    checkTasks([task({ sessionId: "own", awaited: ["a"] })], new Map(Object.entries({ a, kept })))[0]?.[1];
+  expect(checkWith(session(null))).toMatchObject({
+    awaited: ["kept"],
+    obstacle: { message: "It waits for kept, which is not landing yet." },
+  });
+  for (const kept of [session(null, { createdBy: "bob", visibility: "private" }), session({ phase: "await_tasks", awaited: ["own"] })])
+    expect(checkWith(kept)).toMatchObject({ awaited: ["a"], obstacle: { holds: true } });
+});
+
 test("a task names the held one at the start of its chain, unless that is private", () => {
   const chain = { a: session({ phase: "work" }), b: session({ phase: "await_tasks", awaited: ["b", "c"] }) };
   const obstacle = (record: object) => check({ ...chain, c: session({ phase: "held" }, record) }, ["a", "b"])?.obstacle;

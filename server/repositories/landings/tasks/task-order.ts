@@ -8,6 +8,8 @@ import { hasEnded, type StoredLanding } from "../stored-landing.ts";
 export interface Predecessor {
   readonly record: SessionRecord;
   readonly landing: StoredLanding | null;
+  /** The attempt that was kept in its comparison. Set only if it is archived. */
+  readonly keptId?: string | undefined;
 }
 
 /** The waiting sessions and those before them, by their IDs. A deleted one is missing. */
@@ -36,10 +38,10 @@ export function checkTasks(open: readonly StoredLanding[], all: Predecessors): [
   });
 }
 
-/** Whether none of the landings of a job can continue without a person. */
-export function isAtRest(job: readonly StoredLanding[]): boolean {
+/** Whether none of the landings of a job can continue without a person. @param deletedId a session that may have been one of its tasks */
+export function isAtRest(job: readonly StoredLanding[], deletedId?: string): boolean {
   const hasLanded = (id: string) => job.some(({ sessionId, phase }) => sessionId === id && phase === "landed");
-  const isInJob = (id: string) => job.some(({ sessionId }) => sessionId === id);
+  const isInJob = (id: string) => id === deletedId || job.some(({ sessionId }) => sessionId === id);
   // The last check may be older than a change within the job.
   const isBlocked = ({ phase, awaited = [], isPaused, waitsFor = "" }: StoredLanding) =>
     phase === "await_tasks" && ((isPaused && !isInJob(waitsFor)) || awaited.some((id) => isInJob(id) && !hasLanded(id)));
@@ -65,7 +67,8 @@ function checkPredecessors(landing: StoredLanding, all: Predecessors): Check {
     return found && maySee(landing.approval.requester.userId, found.record) ? found : undefined;
   };
   const [awaited, needed]: [string[], Check["needed"][number][]] = [[], []];
-  for (const sessionId of landing.awaited ?? []) {
+  const before = [...new Set(landing.awaited?.map((id) => continuationOf(id, landing.sessionId, find)))];
+  for (const sessionId of before) {
     const found = find(sessionId);
     const commit = found && landedCommit(found);
     if (commit === undefined) awaited.push(sessionId);
@@ -75,9 +78,21 @@ function checkPredecessors(landing: StoredLanding, all: Predecessors): Check {
     const [own, earlier] = [all.get(landing.sessionId), all.get(id)];
     return own !== undefined && earlier !== undefined && !mayName(own.record, earlier.record);
   };
-  const concealed = [...new Set([...(landing.concealed ?? []), ...(landing.awaited ?? []).filter(isConcealed)])];
+  const concealed = [...new Set([...(landing.concealed ?? []), ...before.filter(isConcealed)])];
   const findInChain = (id: string) => (awaited.includes(id) || !isConcealed(id) ? find(id) : undefined);
   return { type: "tasks_checked", awaited, needed, concealed, obstacle: obstacleAmong(awaited, concealed, findInChain) };
+}
+
+/** Returns the session that has the work of an earlier one: the kept attempt of a comparison replaces its archived origin. */
+function continuationOf(id: string, waitingId: string, find: (id: string) => Predecessor | undefined): string {
+  const found = find(id);
+  if (found?.keptId === undefined || find(found.keptId) === undefined) return id;
+  if (landedCommit(found) !== undefined || endWithoutLanding(found) === undefined) return id;
+  const keptId = continuationOf(found.keptId, waitingId, find);
+  const chain = new Set([keptId]);
+  for (const each of chain) for (const earlier of find(each)?.landing?.awaited ?? []) chain.add(earlier);
+  // A task that is held notifies somebody. One that waits for itself would not.
+  return chain.has(waitingId) ? id : keptId;
 }
 
 /** Only a confirmed merge counts. */

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
-import type { LandingPage } from "../../../../generated/gateway/types.ts";
+import type { Comparison, LandingPage } from "../../../../generated/gateway/types.ts";
 import { createRepository } from "../../../test/fixtures/git-repository.ts";
+import { PATIENT } from "../../comparisons/testing/test-comparisons.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
 import { entriesOf } from "../testing/gates.ts";
 import { answer, effectsOf, startReviewedLanding } from "../testing/reviewed-landings.ts";
@@ -148,4 +149,18 @@ test("options that would be ignored, and sessions that cannot land, start nothin
   for (const [path, body] of Object.entries(bodies)) expect(await land(body)).toMatchObject({ details: [{ path: `/body${path}` }] });
   for (const after of [id, crypto.randomUUID()]) expect(await land({ task: "x", after: [after] })).toMatchObject({ status: 400 });
   expect(await api.latest(id)).toBeUndefined();
+});
+
+test("a task after a session that is compared starts when the kept attempt has landed", async () => {
+  const { folder, task, repositoryId, ...api } = await startReviewedLanding();
+  const { id: origin } = await api.post("/sessions", { agentType: "author", source: { repositoryId } });
+  const next = await task("cp kept.txt seen.txt", { after: [origin], skipReview: true });
+  const body = { text: "echo Kept > kept.txt", attempts: [{ agentType: "author" }, { agentType: "author" }] };
+  const { id, attempts } = await api.post<Comparison>(`/sessions/${origin}/comparisons`, body);
+  await expect.poll(() => api.call("GET", `/comparisons/${id}`), PATIENT).toMatchObject({ state: "ready" });
+  const sessionId = attempts[0]?.sessionId ?? "";
+  await api.post(`/comparisons/${id}/keep`, { sessionId });
+  await api.land(sessionId);
+  expect(await api.until(next)).toMatchObject({ state: "landed", after: [origin] });
+  expect(await sh(folder, "cat seen.txt")).toBe("Kept");
 });
