@@ -47,3 +47,15 @@ test("stopping all tasks of a job notifies nobody", async () => {
   await begin(other, "touch one", { job: "Other" });
   await expectInbox([{ kind: "report", title: "Other", text: "Tasks landed: 1 of 1." }]);
 });
+
+test("deleting the last open task of a job sends its summary, and repeats no other one", async () => {
+  const { create, begin, expectInbox, until, call } = await startJob();
+  const [first, deleted, other] = [await create(), await create(), await create()];
+  await begin(deleted, "sleep 60");
+  await begin(first, "touch one");
+  await until(first);
+  await begin(other, "touch two", { job: "Other" });
+  await expectInbox([{ title: "Other" }]);
+  await call("DELETE", `/sessions/${deleted}`);
+  await expectInbox([{ kind: "report", title: "Refunds", text: "Tasks landed: 1 of 1." }, { title: "Other" }]);
+});

@@ -18,6 +18,11 @@ const LAST_RESULT = `SELECT id FROM journal WHERE subject IN (SELECT value FROM 
   AND type IN ('landing.held', 'landing.landed', 'landing.ready', 'landing.stopped') AND data NOT LIKE '%"other_tasks"%'
   ORDER BY sequence DESC LIMIT 1`;
 
+/** The newest results of other landings since the last landing of a session began. */
+const RESULTS_DURING = `SELECT * FROM journal
+  WHERE sequence > (SELECT max(sequence) FROM journal WHERE subject = ? AND type = 'landing.created') AND sequence < ?
+  AND type IN ('landing.held', 'landing.landed', 'landing.ready', 'landing.stopped') ORDER BY sequence DESC LIMIT 200`;
+
 /** Maximum number of sessions that a line of the summary names. */
 const MAX_NAMED = 10;
 
@@ -28,13 +33,22 @@ const GROUPS: readonly (readonly [Phase, string])[] = [
   ["stopped", "Stopped"],
 ];
 
-/** Notifies the approvers of a job if the result of a landing has brought it to rest, except the one who has just stopped that landing. */
-export async function summarizeJob({ storage, landings }: JobSummaryOptions, tenantId: string, entry: StoredEntry): Promise<Statement[]> {
+/**
+ * Notifies the approvers of a job if the result of a landing has brought it to rest, except the one who has just stopped that landing.
+ *
+ * @param deletedId a session that was deleted during its landing. Tasks that come after it cannot continue
+ */
+export async function summarizeJob(
+  { storage, landings }: JobSummaryOptions,
+  tenantId: string,
+  entry: StoredEntry,
+  deletedId?: string,
+): Promise<Statement[]> {
   const { landingId } = JSON.parse(entry.data) as { landingId: string };
   const job = (await landings.read({ tenantId, landingId }))?.options.job;
   if (job === undefined) return [];
   const all = await landings.ofJob(tenantId, job);
-  if (!isAtRest(all)) return [];
+  if (!isAtRest(all, deletedId)) return [];
   // The landings can be ahead of the entry.
   const subjects = JSON.stringify(all.map(({ sessionId }) => `sessions/${sessionId}`));
   const [last] = await storage.query<Pick<StoredEntry, "id">>({ kind: "registry", tenantId }, LAST_RESULT, [subjects]);
@@ -48,6 +62,18 @@ export async function summarizeJob({ storage, landings }: JobSummaryOptions, ten
     const subject = `sessions/${linked.sessionId}`;
     statements.push(...notify({ userId, kind: "report", title: job, text: jobSummary(visible), subject, key: `job ${entry.id}` }));
   }
+  return statements;
+}
+
+/**
+ * Sends the summary that an open landing has delayed until its session was deleted. Nothing records its job any more, so the results of that
+ * time are read again. A summary that was sent already has the same key, and so is not repeated.
+ */
+export async function summarizeAfterDeletion(options: JobSummaryOptions, tenantId: string, deletion: StoredEntry): Promise<Statement[]> {
+  const { subject, sequence } = deletion;
+  const statements: Statement[] = [];
+  for (const result of await options.storage.query<StoredEntry>({ kind: "registry", tenantId }, RESULTS_DURING, [subject, sequence]))
+    statements.push(...(await summarizeJob(options, tenantId, result, subject.slice("sessions/".length))));
   return statements;
 }
 

@@ -17,7 +17,7 @@ import { readSession } from "../../sessions/session-store.ts";
 import type { DeliveryService } from "./delivery.ts";
 import type { InboxFeed } from "./inbox/inbox-feed.ts";
 import { closeItems, type InboxStore } from "./inbox/inbox-store.ts";
-import { summarizeJob } from "./job-summary.ts";
+import { summarizeAfterDeletion, summarizeJob } from "./job-summary.ts";
 import { type Notice, notify, withdrawNotice } from "./notice.ts";
 import { recipientsOf } from "./recipients.ts";
 import type { Reminders } from "./requests/reminders.ts";
@@ -127,6 +127,8 @@ export class JournalWatch {
       case "landing.reviewer_chosen":
       case "landing.stopped":
         return this.#holdEnded(tenantId, entry);
+      case "session.deleted":
+        return (await this.#hasOpenLanding(tenantId, entry)) ? summarizeAfterDeletion(this.#options, tenantId, entry) : [];
       case "member.removed":
         return this.#approverRemoved(tenantId, idOf("members/"), entry);
       case "budget.reached":
@@ -215,6 +217,11 @@ export class JournalWatch {
     if (session === null || !isReviewer(session)) return false;
     const review = await this.#options.reviews.read({ tenantId, reviewId: textAt(session.metadata, "review.reviewId") });
     return review?.landingId !== undefined;
+  }
+
+  async #hasOpenLanding(tenantId: string, entry: StoredEntry): Promise<boolean> {
+    const last = await this.#landingEntryBefore(tenantId, entry);
+    return last !== undefined && (last.type === "landing.held" || !LANDING_RESULTS.includes(last.type));
   }
 
   async #landingEntryBefore(
