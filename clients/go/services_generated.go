@@ -772,7 +772,7 @@ func (s *SessionFilesService) Download(ctx context.Context, sessionID string, pa
 // `file_saved` reports it. The agent is not informed.
 //
 // Fails with `FILE_TOO_LARGE` above `iterationBytes`, with `CONFLICT` if no file can be written at the path, with `FORBIDDEN` below
-// `.git` and in the personal session of another user, and with `INVALID_STATE` until the session's repository is cloned, or while a
+// `.git` and in the personal session of another user, and with `INVALID_STATE` if the session's repository is not cloned soon, or while a
 // slow change runs, such as a commit.
 //
 // `If-Match: *` replaces any content. Files in ignored folders get versions too. The gateway follows a symlink within the workspace.

@@ -2023,8 +2023,8 @@ type SessionSource struct {
 	PreferUpstream *bool `json:"preferUpstream,omitzero"`
 	// With `preferUpstream`: the upstream of `ref` when the clone was made. The session began from its commit if `ahead` is 0.
 	Upstream *UpstreamBranch `json:"upstream,omitzero"`
-	// `cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has `failed`, the
-	// next turn tries again.
+	// `cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. REST requests for its files,
+	// changes, branch, tests and landings wait for the clone. If cloning has `failed`, the next turn tries again.
 	//
 	// Values: `cloning`, `ready`, `failed`.
 	State string `json:"state"`

@@ -11442,8 +11442,8 @@ export interface SessionSource {
   /** With `preferUpstream`: the upstream of `ref` when the clone was made. The session began from its commit if `ahead` is 0. */
   upstream?: UpstreamBranch;
   /**
-   * `cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has `failed`, the
-   * next turn tries again.
+   * `cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. REST requests for its files,
+   * changes, branch, tests and landings wait for the clone. If cloning has `failed`, the next turn tries again.
    */
   state: "cloning" | "ready" | "failed";
   /** Progress of cloning in percent. */

@@ -106,6 +106,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     members: modules.people.members,
     devMode,
     sessions: directory,
+    forker: modules.sessions.forker,
     lifecycle,
     gate: core.gate,
     idempotency,

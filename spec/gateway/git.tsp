@@ -162,8 +162,8 @@ model SessionSource {
   upstream?: UpstreamBranch;
 
   /**
-   * `cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has `failed`, the
-   * next turn tries again.
+   * `cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. REST requests for its files,
+   * changes, branch, tests and landings wait for the clone. If cloning has `failed`, the next turn tries again.
    */
   state: "cloning" | "ready" | "failed";
 

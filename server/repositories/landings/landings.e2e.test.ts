@@ -201,3 +201,18 @@ test("a session's tests run on a fresh copy, and their result belongs to its tre
   vi.spyOn(Checkpoints.prototype, "current").mockRejectedValueOnce(new GitError("The disk is full."));
   expect(await read()).toMatchObject({ status: "passed", isOutdated: true });
 });
+
+test("requests that follow a fork at once wait for its clone", async () => {
+  const api = await startLanding();
+  const id = await api.work("echo Work > work.txt");
+  const fork = async () => {
+    const { id: forkId, source } = await api.post<Session>(`/sessions/${id}/fork`, {});
+    expect(source?.state).toBe("cloning");
+    return forkId;
+  };
+  expect(await api.call("GET", `/sessions/${await fork()}/changes`)).toMatchObject({ items: [{ path: "work.txt" }] });
+  expect(await api.call("POST", `/sessions/${await fork()}/tests`)).toMatchObject({ status: "running" });
+  const forkId = await fork();
+  await api.land(forkId);
+  expect(await api.until(forkId)).toMatchObject({ state: "landed" });
+});

@@ -3,7 +3,7 @@ import type { Operations } from "../../../generated/gateway/operations.ts";
 
 type Groups = Operations<never>;
 /** A group of the spec, or one of its endpoints. */
-type Endpoints = { [Name in keyof Groups]: Capitalize<Name> | `${Capitalize<Name>}.${keyof Groups[Name] & string}` }[keyof Groups];
+export type Endpoints = { [Name in keyof Groups]: Capitalize<Name> | `${Capitalize<Name>}.${keyof Groups[Name] & string}` }[keyof Groups];
 
 const NEED_WORKER = new Set<string>([
   "SessionFiles",
@@ -45,5 +45,10 @@ const NEED_WORKER = new Set<string>([
 
 /** Whether an endpoint or a type of message uses the files or processes of its session, which only a worker has. */
 export function needsWorker(operation: string): boolean {
-  return NEED_WORKER.has(operation) || NEED_WORKER.has(operation.split(".", 1)[0] ?? "");
+  return isAmong(NEED_WORKER, operation);
+}
+
+/** Whether a set has an operation or its group. */
+export function isAmong(endpoints: ReadonlySet<string>, operation: string): boolean {
+  return endpoints.has(operation) || endpoints.has(operation.split(".", 1)[0] ?? "");
 }

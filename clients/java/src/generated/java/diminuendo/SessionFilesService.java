@@ -77,7 +77,7 @@ public final class SessionFilesService {
    * without it. The file keeps its permissions, and missing folders are created. Both the earlier and the new content get a version, and
    * {@code file_saved} reports it. The agent is not informed.
    * <p>Fails with {@code FILE_TOO_LARGE} above {@code iterationBytes}, with {@code CONFLICT} if no file can be written at the path, with {@code FORBIDDEN} below
-   * {@code .git} and in the personal session of another user, and with {@code INVALID_STATE} until the session's repository is cloned, or while a
+   * {@code .git} and in the personal session of another user, and with {@code INVALID_STATE} if the session's repository is not cloned soon, or while a
    * slow change runs, such as a commit.
    * <p>{@code If-Match: *} replaces any content. Files in ignored folders get versions too. The gateway follows a symlink within the workspace.
    * <p><code>PUT /api/v1/sessions/{sessionId}/files/raw</code>. Requires {@code session:write}.

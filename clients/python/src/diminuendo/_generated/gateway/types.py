@@ -446,8 +446,8 @@ class SessionSource(TypedDict):
     upstream: NotRequired[UpstreamBranch]
     """With `preferUpstream`: the upstream of `ref` when the clone was made. The session began from its commit if `ahead` is 0."""
     state: Literal["cloning", "ready", "failed"]
-    """`cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has `failed`, the
-    next turn tries again.
+    """`cloning` until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. REST requests for its files,
+    changes, branch, tests and landings wait for the clone. If cloning has `failed`, the next turn tries again.
     """
     progress: NotRequired[int]
     """Progress of cloning in percent."""

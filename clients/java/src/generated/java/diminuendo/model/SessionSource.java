@@ -32,8 +32,8 @@ package diminuendo.model;
  * @param includeUncommitted Whether the session began with the uncommitted files of the folder.
  * @param preferUpstream True if the request had {@code preferUpstream} for a branch of the folder, without its uncommitted files. Optional.
  * @param upstream With {@code preferUpstream}: the upstream of {@code ref} when the clone was made. The session began from its commit if {@code ahead} is 0. Optional.
- * @param state {@code cloning} until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has {@code failed}, the
- * next turn tries again.
+ * @param state {@code cloning} until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. REST requests for its files,
+ * changes, branch, tests and landings wait for the clone. If cloning has {@code failed}, the next turn tries again.
  * <p>Values: {@code cloning}, {@code ready}, {@code failed}.
  * @param progress Progress of cloning in percent. Optional.
  * @param message Reason why cloning has failed. If the state is {@code ready}: what the clone lacks, for example a submodule. Optional.
@@ -123,8 +123,8 @@ public record SessionSource(
     /** With {@code preferUpstream}: the upstream of {@code ref} when the clone was made. The session began from its commit if {@code ahead} is 0. Optional. */
     public Builder upstream(UpstreamBranch value) { this.upstream = value; return this; }
     /**
-     * {@code cloning} until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. If cloning has {@code failed}, the
-     * next turn tries again.
+     * {@code cloning} until the workspace contains the repository. Turns can be sent before; the agent starts afterwards. REST requests for its files,
+     * changes, branch, tests and landings wait for the clone. If cloning has {@code failed}, the next turn tries again.
      * <p>Values: {@code cloning}, {@code ready}, {@code failed}.
      */
     public Builder state(String value) { this.state = value; return this; }
