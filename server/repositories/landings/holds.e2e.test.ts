@@ -135,3 +135,18 @@ test("a stop keeps a repair that a person has delivered", async () => {
   expect(await api.stop(id)).toMatchObject({ message: expect.stringContaining("delivered already") });
   expect(await asked()).toMatchObject({ paths: ["lib/cheat.sh"] });
 });
+
+test("a removed repository is named as the cause of what fails", async () => {
+  const { repositoryId, ...api } = await startLanding();
+  const [held, other] = [await api.work("echo false > tests/broken.sh"), await api.work("touch other")];
+  await api.land(held, { maxRounds: 0 });
+  await api.until(held, ["held"]);
+  await api.call("DELETE", `/repositories/${repositoryId}`);
+  const results = [
+    await api.approve(held),
+    await api.call("POST", `/sessions/${other}/landings`, {}),
+    await api.call("POST", `/sessions/${other}/tests`),
+  ];
+  for (const result of results)
+    expect(result).toMatchObject({ detail: "The repository of the session has been removed from the gateway." });
+});

@@ -17,6 +17,7 @@ import { notPushed } from "../deliveries/commit-work.ts";
 import { checkCommitMessage } from "../deliveries/commits-operations.ts";
 import { orElse } from "../failures.ts";
 import { agreementNeeded } from "../pull-requests/host-access/own-login.ts";
+import { expectRegistered, repositoryRemoved } from "../remotes/removed-repository.ts";
 import { readTestSettings } from "../test-runs/test-settings.ts";
 import { beginLanding } from "./landing-machine.ts";
 import { type LandingParts, requireMerger } from "./landing-parts.ts";
@@ -70,7 +71,6 @@ export class Landings {
     return this.#approving(session, async () => {
       checkTaskOptions(request, isInAdvance);
       const concealed = after && (await admitPredecessors(this.#parts, call, after));
-      if (task !== undefined) await this.#parts.sessions.forker.whenCloned(call);
       session.assertChangeable();
       const ofGit = await gitProblem();
       if (ofGit !== null) throw new GatewayError("INVALID_STATE", ofGit);
@@ -260,6 +260,7 @@ export class Landings {
     const { landingWays = [], ownLogin } = await this.#parts.ways.of(call);
     const { way = landingWays[0], commitMessage } = request;
     if (way === undefined || landingWays.length === 0) {
+      await expectRegistered(this.#parts.repositories, call);
       throw new GatewayError("INVALID_STATE", "Only a session that began from a branch of a registered repository can land.");
     }
     if (!landingWays.includes(way)) {
@@ -296,11 +297,13 @@ export class Landings {
     { repositoryId, way, options }: Terms,
   ): Promise<Pick<Approval, "tests" | "fixCommand">> {
     const { repositories } = this.#parts;
+    const repository = await repositories.read(tenantId, repositoryId);
+    if (repository === null) throw repositoryRemoved();
     const tests = await readTestSettings(repositories, tenantId, repositoryId);
     if (tests.command === null && (way !== "pull_request" || options.allowNoChecks)) {
       throw new GatewayError("INVALID_STATE", "The repository has no test command, so nothing would test the merge. Set one first.");
     }
-    return { tests, fixCommand: (await repositories.read(tenantId, repositoryId))?.fixCommand ?? undefined };
+    return { tests, fixCommand: repository.fixCommand ?? undefined };
   }
 
   /** @param commit commits the files, once the caller is admitted */

@@ -15,6 +15,7 @@ import type { SessionCall } from "../../sessions/session-call.ts";
 import { lastingFailure } from "../jobs/job-failure.ts";
 import { COMMAND_JOB } from "../jobs/job-kinds.ts";
 import { runWhile } from "../jobs/job-parts.ts";
+import { expectRegistered } from "../remotes/removed-repository.ts";
 import { readTestSettings, type TestSettings } from "../test-runs/test-settings.ts";
 import { type EndedRun, onTestWorker, withTestRuns } from "../test-runs/test-worker.ts";
 import type { LandingParts } from "./landing-parts.ts";
@@ -45,6 +46,7 @@ export class SessionTests implements rest.SessionTestsOperations<SessionCall> {
     const respond = (view: StoredRun["view"]) => ({ status: 200, body: { ...view, isOutdated: false } }) as const;
     return this.#changes.run(sessionId, async () => {
       session.assertChangeable();
+      await expectRegistered(repositories, call);
       const settings = await readTestSettings(repositories, tenantId, session.record.source?.repositoryId);
       const { command } = settings;
       if (command === null) throw new GatewayError("INVALID_STATE", "The session has no repository with a test command. Set one first.");

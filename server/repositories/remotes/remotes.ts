@@ -14,6 +14,7 @@ import type { GithubIntegration } from "../hosts/github/github-integration.ts";
 import type { RejectedGitRequest } from "../hosts/github/github-login.ts";
 import { urlsOf } from "./mirror-git.ts";
 import type { Remote } from "./remote.ts";
+import { repositoryRemoved } from "./removed-repository.ts";
 import type { RepositoryFields, RepositoryStore } from "./repository-store.ts";
 
 /** The credentials that a tenant has stored. */
@@ -66,7 +67,7 @@ export class Remotes {
 
   async #stillRegistered(tenantId: string, id: string, mirror: string): Promise<Remote> {
     const repository = await this.#options.store.read(tenantId, id);
-    if (repository === null) throw new GatewayError("INVALID_STATE", "The repository of the session has been removed from the gateway.");
+    if (repository === null) throw repositoryRemoved();
     return this.checked({ ...this.of(tenantId, repository), mirror });
   }
 
