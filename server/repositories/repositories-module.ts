@@ -8,6 +8,7 @@ import type { SessionRepositories } from "../sessions/session-repositories.ts";
 import { BranchOperations } from "./branch/branch-operations.ts";
 import { CloneDrivers } from "./clones/clone-drivers.ts";
 import { createClones } from "./clones/create-clones.ts";
+import { UpdateDownloads } from "./clones/update-downloads.ts";
 import type { WorkspaceFiller } from "./clones/workspace-filler.ts";
 import { baseRemotes } from "./deliveries/base-remotes.ts";
 import { CommitsOperations } from "./deliveries/commits-operations.ts";
@@ -94,7 +95,8 @@ export function repositoriesModule(context: ModuleContext, needs: Needs) {
   const discards = new DiscardsOperations(services);
   const permissionRules = new PermissionRules(context);
 
-  const [pusher, branch, ways] = [new Pusher(services), new BranchOperations(services), new DeliveryWaysOperations(services)];
+  const branch = new BranchOperations({ ...services, downloads: new UpdateDownloads(basics) });
+  const [pusher, ways] = [new Pusher(services), new DeliveryWaysOperations(services)];
   const pullRequests = new PullRequests({ ...services, pusher, reader: new FeedbackReader(git.checkpoints) });
   const watching: WatchOptions = {
     ...basics,

@@ -15,6 +15,7 @@ import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { MAX_NAMED_PATHS } from "../../sessions/git/store-queries.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { workspaceOf } from "../../sessions/session-record.ts";
+import type { UpdateDownloads } from "../clones/update-downloads.ts";
 import { authorOf } from "../deliveries/commits-operations.ts";
 import type { GitConventions } from "../deliveries/git-conventions.ts";
 import type { OutgoingCheck } from "../outgoing/outgoing-check.ts";
@@ -28,6 +29,7 @@ import { actionError, UpdateWorkspace, type UpdateWorkspaceOptions } from "./upd
 export interface BranchOperationsOptions extends BranchTipsOptions, UpdateWorkspaceOptions {
   readonly diffs: Pick<Diffs, "current">;
   readonly conventions: Pick<GitConventions, "of">;
+  readonly downloads: Pick<UpdateDownloads, "around">;
   readonly outgoing: Pick<OutgoingCheck, "check">;
   readonly trust: Pick<RepositoryTrust, "restrictedFiles">;
 }
@@ -126,6 +128,7 @@ export class BranchOperations implements rest.SessionBranchOperations<SessionCal
       record: session.record,
       isRestricted,
       checkMerge: (tree, parents) => this.#options.outgoing.check(membership.tenantId, session, { tree, parents, ignoresWorkspace: true }),
+      withDownloads: (incoming, write) => this.#options.downloads.around(membership.tenantId, session.record, incoming, write),
       message,
       tree,
       workspace,

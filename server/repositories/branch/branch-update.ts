@@ -2,14 +2,14 @@ import type { BranchUpdated, BranchUpdateReceipt, NewBranchUpdate, UpdateMethod 
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import type { PersonalFiles } from "../../sessions/changes/personal-files.ts";
-import { changedPaths, SUBMODULE, type TreeChange } from "../../sessions/changes/tree-diff.ts";
+import { changedPaths, SUBMODULE } from "../../sessions/changes/tree-diff.ts";
 import { tryMerge, withChanges } from "../../sessions/changes/trees.ts";
 import { EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
-import { pointersAmong } from "../../sessions/git/lfs-content.ts";
 import { DEFAULT_RULES } from "../../sessions/git/merge-rules.ts";
 import { BASE_REFS, isAncestor, MAX_NAMED_PATHS, mergeBase } from "../../sessions/git/store-queries.ts";
 import type { SessionRecord } from "../../sessions/session-record.ts";
+import type { IncomingFiles } from "../clones/update-downloads.ts";
 import type { SessionConventions } from "../deliveries/git-conventions.ts";
 import { type Author, authorVariables } from "../folders/user-git.ts";
 import { abbreviatedPaths, overlay } from "../git-commands.ts";
@@ -36,6 +36,8 @@ export interface UpdateSituation {
   readonly conventions: SessionConventions | null;
   /** See `RepositoryTrust.restrictedFiles`. */
   readonly isRestricted: ((path: string) => boolean) | null;
+  /** See `UpdateDownloads.around`. */
+  readonly withDownloads: (incoming: IncomingFiles, write: () => Promise<void>) => Promise<string[]>;
   /** See `OutgoingCheck`. */
   readonly checkMerge: (tree: string, parents: readonly string[]) => Promise<void>;
 }
@@ -69,7 +71,7 @@ export class BranchUpdate {
     if (way === null) return { outcome: "unchanged", head, conflicts: [] };
     await workspace.fetch(store, tip, head);
     if (side !== "pushed") await store.git.run(["update-ref", BASE_REFS + tip.commit, tip.commit]);
-    const result = way.plan.kind === "blocked" ? way.plan : await this.#apply(way.plan, fullName(tip));
+    const result = way.plan.kind === "blocked" ? way.plan : await this.#apply(way.plan, tip);
     if (!("kind" in result)) return { ...result, event: { how: way.how, branch: fullName(tip) } };
     const prompt = updatePrompt(fullName(tip), way.command, result.conflicts);
     return { outcome: "needs_agent", head, conflicts: result.conflicts.slice(0, MAX_NAMED_PATHS), prompt };
@@ -124,7 +126,7 @@ export class BranchUpdate {
     return { plan: await planUpdate(store, { head, tip: tip.commit, method: how, merged }), how, command };
   }
 
-  async #apply(plan: Plan, name: string): Promise<BranchUpdateReceipt | Blocked> {
+  async #apply(plan: Plan, tip: Tip): Promise<BranchUpdateReceipt | Blocked> {
     const { store, workspace, checkpoint: before, personal } = this.#situation;
     const files = await planFiles(store, before, plan);
     if ("kind" in files) return files;
@@ -141,13 +143,15 @@ export class BranchUpdate {
     const obstacles = [...exposed, ...(await workspace.obstacles(changes))];
     if (obstacles.length > 0) return { kind: "blocked", conflicts: obstacles };
     await workspace.expectRoom(store, changes);
-    const message = this.#situation.message ?? `Merge ${name} into ${before.branch ?? "HEAD"}\n`;
+    const message = this.#situation.message ?? `Merge ${fullName(tip)} into ${before.branch ?? "HEAD"}\n`;
     const { head, rewritten } = isMerging ? { head: before.head, rewritten: "" } : await this.#commit(plan, message);
     const after = await storeState(store, await stateAfter(store, before, plan, files, head));
     if (!files.isClean) await recordStopped(store, { before: before.id, after, message });
-    await workspace.replace(before, after, unrecorded);
-    const downloads = await downloadsFor(store, changes);
-    const resolve = files.isClean ? [] : [resolvePrompt(isMerging ? "merge" : "uncommitted", files.conflicts, message)];
+    const incoming = { store, tree: files.tree, changes, remote: tip.remote };
+    const write = () => workspace.withoutRemovedSubmodules(before, changes, () => workspace.replace(before, after, unrecorded));
+    const downloads = await this.#situation.withDownloads(incoming, write);
+    const hasSubmodules = files.stages.some(({ after }) => after?.mode === SUBMODULE);
+    const resolve = files.isClean ? [] : [resolvePrompt(isMerging ? "merge" : "uncommitted", files.conflicts, hasSubmodules, message)];
     const prompt = [...resolve, ...(downloads.length === 0 ? [] : [downloadPrompt(downloads, !files.isClean)])].join("\n\n");
     const hook = files.isClean ? await this.#runLastHook(rewritten) : [];
     const warning = [...downloads.map((command) => `The workspace still needs: ${command}.`), ...hook].join(" ");
@@ -236,14 +240,6 @@ export class BranchUpdate {
     const kept = unrecorded.filter((path) => !restored.has(path));
     await workspace.replace(checkpoint, await storeState(store, { ...before, tree, skipped: checkpoint.skipped }), kept);
   }
-}
-
-/** Returns the commands that download the submodules and the LFS content of some changes. The gateway's git has no network for them. */
-async function downloadsFor({ git }: CheckpointStore, changes: readonly TreeChange[]): Promise<string[]> {
-  const written = changes.flatMap(({ after }) => after ?? []);
-  const files = written.flatMap(({ mode, id }) => (mode === SUBMODULE ? [] : id));
-  const hasPointers = files.length > 0 && (await pointersAmong(git, files)).size > 0;
-  return [...(files.length < written.length ? ["git submodule update --init --recursive"] : []), ...(hasPointers ? ["git lfs pull"] : [])];
 }
 
 /** Returns a commit with the author, encoding and message of another one, and without its signature. Pure. */

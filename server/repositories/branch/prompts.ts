@@ -6,9 +6,17 @@ import { MAX_NAMED_PATHS } from "../../sessions/git/store-queries.ts";
 const KEEP_BOTH =
   "Keep the intent of both sides, and check that the result works. Do not push. Do not abort, which can lose uncommitted changes.";
 const UNMARKED = "A listed file without conflict markers may have the changes of only one side.";
+const SUBMODULES =
+  "A listed submodule is an exception, because editing its files resolves nothing. `git ls-files --unmerged` names the commits of both " +
+  "sides. Fetch its history, check out a published commit that contains both, and stage the submodule even if it already is at that commit.";
 
-/** Asks the agent to complete an operation. */
-export function resolvePrompt(kind: UnfinishedOperation["kind"], conflicts: readonly string[], message?: string): string {
+/** Asks the agent to complete an operation. @param hasSubmodules whether a submodule is among the conflicts */
+export function resolvePrompt(
+  kind: UnfinishedOperation["kind"],
+  conflicts: readonly string[],
+  hasSubmodules: boolean,
+  message?: string,
+): string {
   const commit = message === undefined ? "`git commit --no-edit`" : `a commit with the message ${JSON.stringify(message.trim())}`;
   const steps = {
     uncommitted:
@@ -17,7 +25,7 @@ export function resolvePrompt(kind: UnfinishedOperation["kind"], conflicts: read
   };
   const other = `A ${kind} has stopped. Resolve the conflicts, stage the files, and run \`git -c core.editor=true ${kind} --continue\` until it is complete.`;
   const task = kind === "merge" || kind === "uncommitted" ? steps[kind] : other;
-  return `${task} If you cannot run git, only edit the files. ${UNMARKED} ${KEEP_BOTH}${listOf(conflicts)}`;
+  return `${task} If you cannot run git, only edit the files. ${UNMARKED} ${KEEP_BOTH}${listOf(conflicts)}${hasSubmodules ? `\n\n${SUBMODULES}` : ""}`;
 }
 
 /** Rewrites the first line of `resolvePrompt` for a turn after which the gateway completes a merge. Other prompts stay as they are. */

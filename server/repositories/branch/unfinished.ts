@@ -4,7 +4,7 @@ import { replaceFile } from "../../core/util/durable-files.ts";
 import { readIfExists } from "../../core/util/files.ts";
 import { statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { withCheckedOut } from "../../sessions/changes/merge-repository.ts";
-import { changedPaths } from "../../sessions/changes/tree-diff.ts";
+import { changedPaths, SUBMODULE } from "../../sessions/changes/tree-diff.ts";
 import { type Checkpoint, EMPTY_TREE } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { expectSuccess, splitRecords } from "../../sessions/git/git.ts";
@@ -58,7 +58,7 @@ export function recordStopped(store: CheckpointStore, update: StoppedUpdate): Pr
 export async function findUnfinished(store: CheckpointStore, workspace: string, checkpoint: Checkpoint): Promise<Unfinished | null> {
   const kind = await kindOf(workspace, checkpoint);
   if (kind === null) return null;
-  const conflicts = await unmergedPaths(store, checkpoint);
+  const { paths: conflicts, hasSubmodules } = await readUnmerged(store, checkpoint);
   const own = kind === "merge" || kind === "uncommitted" ? await ownUpdate(store, checkpoint) : null;
   const marked = await markedPaths(store, checkpoint.tree, conflicts);
   const view = {
@@ -66,7 +66,7 @@ export async function findUnfinished(store: CheckpointStore, workspace: string, 
     conflicts: conflicts.slice(0, MAX_NAMED_PATHS),
     hasMarkers: marked.length > 0,
     canAbort: own !== null || kind !== "uncommitted",
-    prompt: resolvePrompt(kind, conflicts, own?.message),
+    prompt: resolvePrompt(kind, conflicts, hasSubmodules, own?.message),
   };
   const edited = own && new Set((await changedPaths(store.git, own.after.tree, checkpoint.tree)).map(({ path }) => path));
   const unresolved = [...new Set([...marked, ...conflicts.filter((path) => edited?.has(path) === false)])];
@@ -79,9 +79,10 @@ async function kindOf(workspace: string, { merging, conflicts }: Checkpoint): Pr
   return conflicts === undefined ? null : "uncommitted";
 }
 
-async function unmergedPaths({ git }: CheckpointStore, { conflicts }: Checkpoint): Promise<string[]> {
-  const entries = conflicts === undefined ? [] : await git.records(["ls-tree", "-r", "-z", "--name-only", conflicts]);
-  return [...new Set(entries.map((entry) => entry.slice("1/".length)))].sort();
+async function readUnmerged({ git }: CheckpointStore, { conflicts }: Checkpoint): Promise<{ paths: string[]; hasSubmodules: boolean }> {
+  const entries = conflicts === undefined ? [] : await git.records(["ls-tree", "-r", "-z", conflicts]);
+  const paths = entries.map((entry) => entry.slice(entry.indexOf("\t") + "\t1/".length));
+  return { paths: [...new Set(paths)].sort(), hasSubmodules: entries.some((entry) => entry.startsWith(SUBMODULE)) };
 }
 
 /** Returns those of some paths that have conflict markers in a tree. */
@@ -116,5 +117,5 @@ async function ownUpdate(store: CheckpointStore, { head, branch, merging, confli
   // A later operation, such as `git stash pop`, can leave other conflicts in the same files.
   const stages = await changedPaths(store.git, after.conflicts ?? EMPTY_TREE, conflicts);
   if (stages.some((stage) => stage.after !== null)) return null;
-  return { before, after, message: stopped.message, conflicts: new Set(await unmergedPaths(store, after)) };
+  return { before, after, message: stopped.message, conflicts: new Set((await readUnmerged(store, after)).paths) };
 }

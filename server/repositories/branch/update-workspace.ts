@@ -5,12 +5,14 @@ import type { ModuleContext } from "../../core/modules/module.ts";
 import { GatewayError } from "../../core/request/gateway-error.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { freeBytes, SPARE_BYTES } from "../../core/util/full-disk.ts";
+import { removeFromWorkspace, statWorkspaceEntry } from "../../files/workspace/workspace.ts";
 import { noRepository } from "../../sessions/changes/diffs.ts";
-import { objectsAfter, type TreeChange } from "../../sessions/changes/tree-diff.ts";
+import { objectsAfter, SUBMODULE, type TreeChange } from "../../sessions/changes/tree-diff.ts";
 import { absentPaths, type Checkpoint } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { NO_HOOKS } from "../../sessions/git/git.ts";
 import { objectHeaders } from "../../sessions/git/read-objects.ts";
+import { setCheckoutAside, useSpareCheckout } from "../../sessions/git/submodule-checkouts.ts";
 import { openWorkTree } from "../../sessions/git/work-tree.ts";
 import { RepositoryRewinder } from "../../sessions/restoring/repository-rewinder.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
@@ -92,6 +94,27 @@ export class UpdateWorkspace {
       await copyAs("pack", { from: store.git, to: git, revisions: [commit, `^${head}`], signal });
       if (source !== undefined) await git.run(["update-ref", "--no-deref", `refs/remotes/${source}/${name}`, commit], { signal });
     });
+  }
+
+  /**
+   * Calls the function that writes some changes, without the checkouts of the submodules that these remove. They would stay as nested
+   * repositories, which cannot be committed. One with uncommitted changes stays.
+   */
+  async withoutRemovedSubmodules({ skipped }: Checkpoint, changes: readonly TreeChange[], write: () => Promise<void>): Promise<void> {
+    const removed: string[] = [];
+    try {
+      for (const { path, before, after } of changes) {
+        if (before?.mode !== SUBMODULE || after !== null || skipped.some((each) => each.path === path)) continue;
+        if ((await statWorkspaceEntry(this.#path, `${path}/.git`)) === null) continue;
+        await setCheckoutAside(this.#path, path);
+        removed.push(path);
+      }
+      await write();
+    } catch (error) {
+      for (const path of removed) await useSpareCheckout(this.#path, path);
+      throw error;
+    }
+    for (const path of removed) await removeFromWorkspace(this.#path, path, "folder", "none");
   }
 
   /** Replaces the state `before` by a checkpoint. If the gateway is killed meanwhile, the next one completes that. */

@@ -3,6 +3,7 @@ import { join, resolve } from "node:path";
 import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
 import { isWithin, withFolder } from "../../files/workspace/workspace-path.ts";
 import { GitError, gitFailure } from "../../sessions/git/git.ts";
+import { MAX_SUBMODULE_DEPTH, readWorkingCommits, WORKING_COMMITS } from "../../sessions/git/submodule-checkouts.ts";
 import { folderGit } from "../folders/folder-git.ts";
 import { gitForSubmodules } from "../folders/folder-servers.ts";
 import type { Author } from "../folders/user-git.ts";
@@ -20,11 +21,9 @@ interface Submodule {
   readonly url: string | null;
 }
 
-/** Maximum depth of submodules within submodules. A repository can contain itself. */
-const MAX_DEPTH = 5;
-
 /**
  * Checks out the recorded commit of each submodule, without its history: from the user's folder, or from the repository's server.
+ * A restored repository gets the commits of `WORKING_COMMITS` instead.
  *
  * @param prefix path of this repository in the workspace
  * @returns sentences about the submodules that stay empty
@@ -32,13 +31,21 @@ const MAX_DEPTH = 5;
 export async function addSubmodules(place: CloneTarget, author: Author, prefix = "", depth = 1): Promise<string[]> {
   if (!(await statWorkspaceEntry(place.root, ".gitmodules"))?.isFile()) return [];
   const notes: string[] = [];
+  const working = await readWorkingCommits(place.root);
   for (const submodule of await submodulesOf(place)) {
     const { path } = submodule;
     if ((await statWorkspaceEntry(place.root, `${path}/.git`)) !== null) continue;
     if ((await withFolder(place.root, path, { createsFolders: true }, async (_folder, real) => real)) !== path) continue;
     try {
-      if (depth > MAX_DEPTH) throw new GitError(`It is nested more than ${MAX_DEPTH} levels deep.`);
-      const inner = await checkOut(place, submodule, author);
+      if (depth > MAX_SUBMODULE_DEPTH) throw new GitError(`It is nested more than ${MAX_SUBMODULE_DEPTH} levels deep.`);
+      const commit = working.get(path) ?? submodule.commit;
+      const inner = await checkOut(place, { ...submodule, commit }, author).catch(async (error: unknown) => {
+        if (!(error instanceof GitError) || commit === submodule.commit) throw error;
+        await removeTreeInside(place.root, `${path}/.git`);
+        const recorded = await checkOut(place, submodule, author);
+        notes.push(`The submodule ${prefix}${path} is at its recorded commit instead of ${commit.slice(0, 10)}. ${error.message}`);
+        return recorded;
+      });
       notes.push(...(await addLargeFiles(inner)), ...(await addSubmodules(inner, author, `${prefix}${path}/`, depth + 1)));
     } catch (error) {
       if (!(error instanceof GitError)) throw error;
@@ -46,6 +53,7 @@ export async function addSubmodules(place: CloneTarget, author: Author, prefix =
       notes.push(`The submodule ${prefix}${path} is empty. ${error.message}`);
     }
   }
+  await removeTreeInside(place.root, WORKING_COMMITS);
   return notes;
 }
 

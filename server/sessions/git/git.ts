@@ -60,6 +60,8 @@ export const NO_HOOKS = [
   [NO_HOOKS_KEY, "true"],
   ["core.fsmonitor", "false"],
 ] as const;
+/** Variables that name the gateway in a reflog. */
+export const REFLOG_COMMITTER = { GIT_COMMITTER_NAME: "Diminuendo", GIT_COMMITTER_EMAIL: "diminuendo@localhost" };
 const GRACE_MS = 1000;
 /** Maximum number of lines that are returned. A server can send any number of them. */
 const MAX_LINES = 200;

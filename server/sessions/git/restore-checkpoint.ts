@@ -9,11 +9,12 @@ import { readInside, withFolder } from "../../files/workspace/workspace-path.ts"
 import { absentPaths, type Checkpoint, EMPTY_TREE } from "./checkpoint.ts";
 import { ALTERNATES, alternatesLine, type CheckpointStore } from "./checkpoint-store.ts";
 import { copyObjects } from "./copy-objects.ts";
-import { configVariables, expectSuccess, Git, GitError, NO_HOOKS } from "./git.ts";
+import { configVariables, expectSuccess, Git, GitError, NO_HOOKS, REFLOG_COMMITTER } from "./git.ts";
 import type { GitPlace } from "./git-sandboxes.ts";
 import { restoreLfsContent } from "./lfs-content.ts";
 import { restoreMerge } from "./merge-state.ts";
 import { readHead } from "./read-head.ts";
+import { moveCheckouts, recordWorkingCommits } from "./submodule-checkouts.ts";
 import {
   classifyFiles,
   fields,
@@ -69,8 +70,6 @@ const CONFIG = "[core]\n\trepositoryformatversion = 0\n\tfilemode = true\n\tbare
 const EMPTY_BLOB = "e69de29bb2d1d6434b8b29ae775ad8c2e48c5391";
 /** Maximum depth of new `.gitignore` files that hide each other. */
 const CLEANING_ROUNDS = 10;
-/** For the reflog. */
-const COMMITTER = { GIT_COMMITTER_NAME: "Diminuendo", GIT_COMMITTER_EMAIL: "diminuendo@localhost" };
 
 /** See `Checkpoints.restore`. */
 export async function restoreCheckpoint(restore: Restore): Promise<string | null> {
@@ -130,6 +129,8 @@ async function attempt(restore: Restore): Promise<void> {
   }
   for (const name of OPERATIONS) await removeTreeInside(workspace, `.git/${name}`);
   await restoreMerge(git, workspace, checkpoint, signal);
+  if (isNew) await recordWorkingCommits(workspace, git, checkpoint, signal);
+  if (!isInPlace && !isPlain) await moveCheckouts(place, git, checkpoint.tree, signal);
 }
 
 /** Repeats `git add --intent-to-add`. That needs a file, so those that are gone get an empty one outside of the workspace. */
@@ -237,7 +238,7 @@ async function restoreHead({ place, checkpoint: { head, branch }, signal }: Rest
 /** Returns git with the workspace's own configuration, for commands that run no other program of it than hooks and the monitor. */
 export function workspaceGit({ sandbox, workspace }: GitPlace): Git {
   const settings = configVariables(NO_HOOKS);
-  return new Git(sandbox, workspace, { GIT_DIR: join(workspace, ".git"), GIT_ALLOW_PROTOCOL: "none", ...settings, ...COMMITTER });
+  return new Git(sandbox, workspace, { GIT_DIR: join(workspace, ".git"), GIT_ALLOW_PROTOCOL: "none", ...settings, ...REFLOG_COMMITTER });
 }
 
 /**

@@ -5,7 +5,7 @@ import { pathText, toBytePath } from "../../core/util/byte-path.ts";
 import { namesIn } from "../../core/util/files.ts";
 import { foldCase } from "../../files/workspace/spellings.ts";
 import { removeTreeInside, statWorkspaceEntry, writeWorkspaceFile } from "../../files/workspace/workspace.ts";
-import { nullIfOutside, readInside, resolveInside, withFolder } from "../../files/workspace/workspace-path.ts";
+import { nullIfOutside, readInside, withFolder } from "../../files/workspace/workspace-path.ts";
 import { type Checkpoint, encodeCheckpoint, OBJECT_ID, type ReadPaths } from "./checkpoint.ts";
 import type { CheckpointStore } from "./checkpoint-store.ts";
 import { type Drivers, NO_DRIVERS, runsFilter } from "./drivers.ts";
@@ -14,6 +14,7 @@ import { rawDifference } from "./git-cache.ts";
 import { compareFiles, currentCopy, type IndexCopy, type IndexRequest, objectId, writeObject } from "./index-copy.ts";
 import { mergingCommits } from "./merge-state.ts";
 import { readHead } from "./read-head.ts";
+import { MAX_SUBMODULE_DEPTH, submoduleGitFolder } from "./submodule-checkouts.ts";
 import { classifyFiles, fields, filteredFiles, ignoredInCase, MAX_COPIED_BYTES, OWN_GIT, renamedInCase, updateIndex } from "./work-tree.ts";
 
 /** A checkpoint, and what the next one needs in order to read only the files that have changed since. */
@@ -43,10 +44,6 @@ const BASE = `${OWN_GIT}/base`;
 /** A copy of `BASE` with the working files, during a snapshot. */
 const FILES = `${OWN_GIT}/files`;
 const DELETED = "deleted";
-
-const MAX_GIT_FILE_BYTES = 8192;
-/** Maximum depth of submodules within submodules that are examined. */
-const MAX_SUBMODULE_DEPTH = 5;
 
 /**
  * Writes the objects of a checkpoint to the scratch folder, except for those of `earlier`. Changes nothing in the workspace.
@@ -179,8 +176,8 @@ function changedSubmodules(git: Git, workspace: string, signal: AbortSignal): Pr
       const root = join(workspace, path);
       const inner = git.with({
         GIT_WORK_TREE: root,
-        GIT_INDEX_FILE: join(gitFolder, "index"),
-        GIT_OBJECT_DIRECTORY: join(gitFolder, "objects"),
+        GIT_INDEX_FILE: join(workspace, gitFolder, "index"),
+        GIT_OBJECT_DIRECTORY: join(workspace, gitFolder, "objects"),
       });
       const others = ["--others", "--exclude-standard", "--directory", "--no-empty-directory"];
       const files = await inner.run(["-C", root, "ls-files", "-z", "--modified", ...others], { signal });
@@ -198,11 +195,4 @@ function changedSubmodules(git: Git, workspace: string, signal: AbortSignal): Pr
 async function hasUnversionedFiles(workspace: string, path: string): Promise<boolean> {
   const names = await withFolder(workspace, path, {}, (folder) => namesIn(folder.path)).catch(nullIfOutside);
   return names !== null && names.length > 0 && !names.includes(".git");
-}
-
-/** Returns the absolute path of the git directory of a submodule; null if it is not checked out. */
-async function submoduleGitFolder(workspace: string, path: string): Promise<string | null> {
-  const named = /^gitdir: (.+)/.exec(String(await readInside(workspace, `${path}/.git`, MAX_GIT_FILE_BYTES)))?.[1];
-  const folder = posix.relative(workspace, posix.resolve(workspace, path, named ?? ".git"));
-  return folder.split("/")[0] === ".." ? null : resolveInside(workspace, folder);
 }

@@ -40,8 +40,10 @@ const written = new WeakMap<GitPlace["sandbox"], string>();
  *
  * It runs the `drivers` of the place, with the user's attributes. A filter that fails leaves its file as it is, so that checkpoints keep
  * working. Such a file is rejected before it is committed.
+ *
+ * @param root absolute path of the working files, if they are those of a submodule
  */
-export async function openWorkTree(place: GitPlace): Promise<Git> {
+export async function openWorkTree(place: GitPlace, root = place.workspace): Promise<Git> {
   const { sandbox, workspace, scratch, ignoreRules = "", drivers = NO_DRIVERS } = place;
   const attributesFile = { key: "core.attributesFile", value: join(scratch, OWN_GIT, "attributes") };
   const precomposing = { key: "core.precomposeUnicode", value: String((await nameSettings(workspace)).precomposes) };
@@ -66,7 +68,7 @@ export async function openWorkTree(place: GitPlace): Promise<Git> {
     if (drivers.keys !== null) await linkKeys(scratch, OWN_GIT, drivers.keys);
     written.set(sandbox, text);
   }
-  return new Git(sandbox, workspace, { GIT_DIR: join(scratch, OWN_GIT), GIT_WORK_TREE: workspace, GIT_LITERAL_PATHSPECS: "1" });
+  return new Git(sandbox, root, { GIT_DIR: join(scratch, OWN_GIT), GIT_WORK_TREE: root, GIT_LITERAL_PATHSPECS: "1" });
 }
 
 /**

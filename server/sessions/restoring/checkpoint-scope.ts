@@ -133,10 +133,15 @@ export class CheckpointScope {
     }
   }
 
-  /** Returns the submodules that were at another commit. Restoring does not change their files. */
-  movedSubmodules(): string[] {
+  /**
+   * Returns the submodules that restoring does not return to their commit.
+   *
+   * @param isInPlace whether the workspace is a user's folder, whose submodules stay at their commits
+   */
+  stayingSubmodules(isInPlace: boolean): string[] {
     return [...this.#foreign].filter((path) => {
       const [before, now] = [this.#target.get(path), this.#present?.get(path)];
+      if (!isInPlace && before?.mode === SUBMODULE && now?.mode === SUBMODULE) return false;
       return this.#present !== null && (before?.mode === SUBMODULE || now?.mode === SUBMODULE) && !isSame(before, now);
     });
   }

@@ -13,6 +13,8 @@ import type { RewindPlan } from "./rewind-plan.ts";
 /** Everything that a rewind does to a workspace. */
 export interface WorkspacePlan {
   readonly workspace: string;
+  /** Whether the workspace is a user's folder. */
+  readonly isInPlace: boolean;
   readonly files: RewindPlan;
   /** Number of changed files that have no version, and whose paths are unknown. */
   readonly unversioned: number;
@@ -34,7 +36,7 @@ export async function leftFiles(plan: WorkspacePlan): Promise<LeftFiles> {
   if (scope === null) return { paths: [...plan.files.left], unnamed: plan.unversioned };
   // Versions restore the files of nested repositories and submodules.
   const staying = (folder: string) => (plan.files.targets.some(({ path }) => path.startsWith(`${folder}/`)) ? `${folder}/.git` : folder);
-  const paths = new Set([...scope.kept, ...[...scope.movedSubmodules(), ...newlySkipped(plan)].map(staying)]);
+  const paths = new Set([...scope.kept, ...[...scope.stayingSubmodules(plan.isInPlace), ...newlySkipped(plan)].map(staying)]);
   for (const path of plan.files.left) if (!(await scope.covers(path))) paths.add(path);
   return { paths: [...paths], unnamed: 0 };
 }

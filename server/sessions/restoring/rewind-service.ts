@@ -121,7 +121,8 @@ export class RewindService {
     const ignored = { layout, sessionId: session.record.id, workspace, scope, turns: await turnsFrom(query, start.seq) };
     const all = await withIgnoredFolders(files, ignored);
     all.targets.push(...(await protectIgnoredFiles(all, ignored)));
-    return { workspace, files: all, repository, scope, unversioned: await countUnversionedChanges(query) };
+    const isInPlace = session.record.inPlaceFolder !== null;
+    return { workspace, isInPlace, files: all, repository, scope, unversioned: await countUnversionedChanges(query) };
   }
 
   /** @param onAppended waits until the events are committed */

@@ -4863,8 +4863,9 @@ export class SessionBranchRest {
    * session. A detail for `/body/action` means that an operation is unfinished, or cannot be continued or aborted. Fails with `CONFLICT` if
    * files change meanwhile.
    *
-   * The agent has to do the update if an ignored or personal file is at risk, and has to download changed submodules and LFS files. The
-   * update stops if settings for agents conflict while they can lack consent. Resolve such a conflict in your own checkout.
+   * The agent has to do the update if an ignored or personal file is at risk, and has to download the submodules and LFS files that a
+   * new clone would lack too. The update stops if settings for agents conflict while they can lack consent. Resolve such a conflict in your
+   * own checkout.
    *
    * Requires `session:write`. `POST /api/v1/sessions/{sessionId}/branch/updates`.
    */

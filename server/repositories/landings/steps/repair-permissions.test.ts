@@ -34,7 +34,7 @@ test.each(["ask", "allow", "reject"])("the choice %s has no exceptions", (permis
 });
 
 test.each(["merge", "uncommitted"] as const)("the prompt for conflicts (%s) names the files, and no command of git", (kind) => {
-  const prompt = withoutGitSteps(resolvePrompt(kind, ["a.js"]));
+  const prompt = withoutGitSteps(resolvePrompt(kind, ["a.js"], false));
   expect(prompt).toMatch(/Do not stage or commit.*"a.js"/s);
   expect(prompt).not.toContain("`git");
 });

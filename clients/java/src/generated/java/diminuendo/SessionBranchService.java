@@ -31,8 +31,9 @@ public final class SessionBranchService {
    * user's hooks and signs the commits. Fails with {@code INVALID_STATE} if the branch does not exist or has no commit in common with the
    * session. A detail for {@code /body/action} means that an operation is unfinished, or cannot be continued or aborted. Fails with {@code CONFLICT} if
    * files change meanwhile.
-   * <p>The agent has to do the update if an ignored or personal file is at risk, and has to download changed submodules and LFS files. The
-   * update stops if settings for agents conflict while they can lack consent. Resolve such a conflict in your own checkout.
+   * <p>The agent has to do the update if an ignored or personal file is at risk, and has to download the submodules and LFS files that a
+   * new clone would lack too. The update stops if settings for agents conflict while they can lack consent. Resolve such a conflict in your
+   * own checkout.
    * <p><code>POST /api/v1/sessions/{sessionId}/branch/updates</code>. Requires {@code session:write}.
    */
   public BranchUpdateReceipt update(String sessionId, NewBranchUpdate body, CallOption... options) {
