@@ -7126,7 +7126,7 @@ type Review struct {
 	//   - `stopped`: a user has stopped it before its findings were tested.
 	//   - `failed`: it has no findings, and `message` has the reason.
 	State ReviewState `json:"state"`
-	// True if the state is `fixing`, and the author waits for an answer.
+	// True if the state is `fixing`, and the author waits for an answer, or in a pause that does not end by itself.
 	NeedsPerson *bool `json:"needsPerson,omitzero"`
 	// Agent that reviews.
 	AgentType string `json:"agentType"`
@@ -11545,7 +11545,8 @@ type RecordedRun struct {
 	PlannedAt time.Time `json:"plannedAt"`
 	// Reason why the run does not start although it is the next one. Absent for other runs.
 	HeldBy *RunHold `json:"heldBy,omitzero"`
-	// True if it is `running`, and its agent waits for an answer. Only present when a single run is read.
+	// True if it is `running`, and its agent waits for an answer, or in a pause that does not end by itself. Only present when a single run is
+	// read.
 	NeedsPerson *bool `json:"needsPerson,omitzero"`
 	// Run that this one repeats, with the same input. Absent for a first run.
 	RetryOf *string `json:"retryOf,omitzero"`

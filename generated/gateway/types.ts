@@ -9479,7 +9479,10 @@ export interface RecordedRun {
   plannedAt: Instant;
   /** Reason why the run does not start although it is the next one. Absent for other runs. */
   heldBy?: RunHold;
-  /** True if it is `running`, and its agent waits for an answer. Only present when a single run is read. */
+  /**
+   * True if it is `running`, and its agent waits for an answer, or in a pause that does not end by itself. Only present when a single run is
+   * read.
+   */
   needsPerson?: boolean;
   /** Run that this one repeats, with the same input. Absent for a first run. */
   retryOf?: AutomationRunId;
@@ -10015,7 +10018,7 @@ export interface Review {
   /** Session whose work is reviewed. Those who can see it can see the review. */
   sessionId: SessionId;
   state: ReviewState;
-  /** True if the state is `fixing`, and the author waits for an answer. */
+  /** True if the state is `fixing`, and the author waits for an answer, or in a pause that does not end by itself. */
   needsPerson?: boolean;
   /** Agent that reviews. */
   agentType: AgentType;

@@ -75,7 +75,10 @@ model RecordedRun {
   /** Reason why the run does not start although it is the next one. Absent for other runs. */
   heldBy?: RunHold;
 
-  /** True if it is `running`, and its agent waits for an answer. Only present when a single run is read. */
+  /**
+   * True if it is `running`, and its agent waits for an answer, or in a pause that does not end by itself. Only present when a single run is
+   * read.
+   */
   needsPerson?: boolean;
 
   /** Run that this one repeats, with the same input. Absent for a first run. */

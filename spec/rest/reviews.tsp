@@ -157,7 +157,7 @@ model Review {
 
   state: ReviewState;
 
-  /** True if the state is `fixing`, and the author waits for an answer. */
+  /** True if the state is `fixing`, and the author waits for an answer, or in a pause that does not end by itself. */
   needsPerson?: boolean;
 
   /** Agent that reviews. */

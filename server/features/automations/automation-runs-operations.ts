@@ -1,5 +1,6 @@
 import { v7 as uuidv7 } from "uuid";
 import type * as rest from "../../../generated/gateway/operations.ts";
+import type { PendingRequest } from "../../../generated/gateway/types.ts";
 import { isConditionFailure } from "../../../packages/event-log/storage-error.ts";
 import { cancelJob } from "../../core/jobs/add-job.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
@@ -9,6 +10,7 @@ import { retryOnConflict } from "../../core/request/resource.ts";
 import { transactAsMember } from "../../identity/people/members/holdings.ts";
 import { isLeftOpen } from "../../sessions/api/background/request-policy.ts";
 import type { ActivityFeed } from "../../sessions/directory/activity-feed.ts";
+import { isHeldPause } from "../../sessions/state/pause.ts";
 import { findAutomation, findRun, requireControl, requireOwn, runsSeenBy } from "./automation-access.ts";
 import type { AutomationStore } from "./automation-store.ts";
 import { effectivePolicy } from "./policy.ts";
@@ -40,9 +42,11 @@ export class AutomationRunsOperations implements rest.AutomationRunsOperations<C
     const view = (await runsSeenBy(storage, call.membership, [run]))(toRun(run, await steps.list(tenantId, run.id)));
     const working = [view, ...(view.steps ?? [])].flatMap(({ status, sessionId }) => (status === "running" && sessionId) || []);
     // The run stays readable while another gateway is unreachable.
-    const waiting = working.length === 0 ? [] : await activity.query(tenantId, { userId, waiting: true }).catch(() => []);
-    const requests = waiting.flatMap(({ session, pendingRequests }) => (working.includes(session.id) ? pendingRequests : []));
-    const needsPerson = requests.some((request) => isLeftOpen(request, effectivePolicy(run.definition, run.input)));
+    const found = working.length === 0 ? [] : await activity.query(tenantId, { userId, waiting: true, including: working }).catch(() => []);
+    const isOpen = (request: PendingRequest) => isLeftOpen(request, effectivePolicy(run.definition, run.input));
+    const needsPerson = found.some(
+      ({ session, pendingRequests, pause }) => working.includes(session.id) && (pendingRequests.some(isOpen) || isHeldPause(pause)),
+    );
     return { status: 200, body: needsPerson ? { ...view, needsPerson } : view } as const;
   }
 

@@ -75,6 +75,21 @@ test("a request that the policy is about to answer needs no person", async () =>
   turn.succeed();
 });
 
+test("a run needs a person while its session has a pause without an end", async () => {
+  const acme = await AutomatedGateway.start();
+  const { id: runId } = await acme.run((await acme.create({})).id);
+  const turn = await acme.agents.next();
+  const { sessionId } = await acme.until("running", runId);
+  const needsPerson = async () => (await acme.call<RecordedRun>("GET", `${RUNS}/${runId}`)).body.needsPerson;
+  turn.end({ kind: "failed", code: "AGENT_FAILED", message: "Limit.", pause: { reason: "usageLimit" }, limitsSignIn: true });
+  await expect.poll(needsPerson).toBe(true);
+  await acme.call("POST", `/api/v1/sessions/${sessionId}/pause/resume`, {});
+  const resumed = await acme.agents.next();
+  expect(await needsPerson()).toBeUndefined();
+  resumed.succeed();
+  await acme.until("succeeded", runId);
+});
+
 test("with ask, the creator is notified and answers", async () => {
   const acme = await AutomatedGateway.start({ config: { reminderMs: 1 } });
   const { id: runId } = await acme.run((await acme.create({ ...WEBHOOK, policy: { permissions: "ask" } })).id);

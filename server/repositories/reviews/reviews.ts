@@ -10,6 +10,7 @@ import { GatewayError } from "../../core/request/gateway-error.ts";
 import { type Actor, BY_GATEWAY, journalEntry } from "../../core/storage/journal-entry.ts";
 import { omitUndefined } from "../../core/util/objects.ts";
 import { SerialQueue } from "../../core/util/queues.ts";
+import { needsPerson } from "../../sessions/api/background/job-turn.ts";
 import { requesterOf } from "../../sessions/api/background/member-call.ts";
 import type { CheckpointHistory } from "../../sessions/changes/checkpoint-history.ts";
 import { type Diffs, reportingGitErrors } from "../../sessions/changes/diffs.ts";
@@ -164,7 +165,7 @@ export class Reviews {
       forgetRewound(review, rewound);
       const { checkpoint, seq } = review.fix === undefined || isRewound(review.fix.seq, rewound) ? review.work : review.fix;
       const view = presentReview(review, isRewound(seq, rewound) || outdated.has(checkpoint));
-      return view.state === "fixing" && session.state.requests.size > 0 ? { ...view, needsPerson: true } : view;
+      return view.state === "fixing" && needsPerson(session.state) ? { ...view, needsPerson: true } : view;
     };
   }
 

@@ -47,7 +47,7 @@ async function start() {
   };
 }
 
-test("a review and its fix wait for the reset, also across a restart", async () => {
+test("a review and its fix wait for the reset, also across a restart, and a fix without one needs a person", async () => {
   const { agents, reviews, id, reachLimit, restart, reset } = await start();
   const review = await reviews.post(`/sessions/${id}/reviews`, {});
   await reachLimit(await agents.next(), (await reviews.until(id, "reviewing")).reviewerSessionId);
@@ -56,7 +56,12 @@ test("a review and its fix wait for the reset, also across a restart", async () 
   expect(labelsOf(await reviews.until(id))).toEqual(["1 unchecked open"]);
   await reviews.post(`/sessions/${id}/reviews/${review.id}/send`, { numbers: [1] });
   await reachLimit(await agents.next(), id);
-  (await reset()).succeed();
+  const needsPerson = async () => (await reviews.list(id))[0]?.needsPerson;
+  expect(await needsPerson()).toBeUndefined();
+  (await reset()).end({ kind: "failed", code: "AGENT_FAILED", message: "Limit.", pause: { reason: "usageLimit" }, limitsSignIn: true });
+  await expect.poll(needsPerson, PATIENT).toBe(true);
+  await reviews.post(`/sessions/${id}/pause/resume`, {});
+  (await agents.next()).succeed();
   expect(labelsOf(await reviews.until(id))).toEqual(["1 unchecked sent"]);
 });
 

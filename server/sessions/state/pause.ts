@@ -54,3 +54,8 @@ export function pauseAhead(pause: Pause | null, { reached }: PauseContext, now: 
   const shown = pause?.shown ?? (reached && waitFor(reached));
   return shown !== undefined && isBeforeReset(shown, now) ? shown : undefined;
 }
+
+/** Whether there is a pause that only a person can end. */
+export function isHeldPause(pause: SessionPause | undefined): boolean {
+  return pause !== undefined && pause.resumesAt === undefined;
+}

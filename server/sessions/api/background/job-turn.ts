@@ -4,6 +4,7 @@ import { safeMessage } from "../../../core/security/error-message.ts";
 import { WITHHELD_REASON, withholdsAccounts } from "../../credential-scope.ts";
 import { readTurnDuration, upToDateQuery, type WorkEnd } from "../../history/history.ts";
 import type { SessionCall } from "../../session-call.ts";
+import { isHeldPause } from "../../state/pause.ts";
 import type { SessionState } from "../../state/session-state.ts";
 import { type MemberCallParts, memberCall, type Requester } from "./member-call.ts";
 import type { SelectivePolicy } from "./request-policy.ts";
@@ -94,8 +95,9 @@ export async function runJobTurn(parts: JobTurnParts, turn: JobTurn): Promise<Jo
   }
 }
 
-function needsPerson({ requests, pause }: SessionState): boolean {
-  return requests.size > 0 || (pause !== null && pause.shown.resumesAt === undefined);
+/** Whether the agent waits for an answer, or in a pause that does not end by itself. Pure. */
+export function needsPerson({ requests, pause }: SessionState): boolean {
+  return requests.size > 0 || isHeldPause(pause?.shown);
 }
 
 async function isUsedUp({ countToday }: JobTurn, cost: number): Promise<boolean> {

@@ -4726,7 +4726,9 @@ class RecordedRun(TypedDict):
     heldBy: NotRequired[RunHold]
     """Reason why the run does not start although it is the next one. Absent for other runs."""
     needsPerson: NotRequired[bool]
-    """True if it is `running`, and its agent waits for an answer. Only present when a single run is read."""
+    """True if it is `running`, and its agent waits for an answer, or in a pause that does not end by itself. Only present when a single run is
+    read.
+    """
     retryOf: NotRequired[AutomationRunId]
     """Run that this one repeats, with the same input. Absent for a first run."""
     retriedBy: NotRequired[AutomationRunId]
@@ -10226,7 +10228,7 @@ class Review(TypedDict):
     """Session whose work is reviewed. Those who can see it can see the review."""
     state: ReviewState
     needsPerson: NotRequired[bool]
-    """True if the state is `fixing`, and the author waits for an answer."""
+    """True if the state is `fixing`, and the author waits for an answer, or in a pause that does not end by itself."""
     agentType: AgentType
     """Agent that reviews."""
     reviewerSessionId: NotRequired[SessionId]

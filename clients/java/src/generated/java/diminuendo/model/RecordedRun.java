@@ -29,7 +29,8 @@ import java.util.List;
  * @param cause Cause of a run: a trigger, or a user who has started it. See {@link RunCause}.
  * @param plannedAt Time for which the run was planned, or at which its cause occurred.
  * @param heldBy Reason why the run does not start although it is the next one. Absent for other runs. See {@link RunHold}. Optional.
- * @param needsPerson True if it is {@code running}, and its agent waits for an answer. Only present when a single run is read. Optional.
+ * @param needsPerson True if it is {@code running}, and its agent waits for an answer, or in a pause that does not end by itself. Only present when a single run is
+ * read. Optional.
  * @param retryOf Run that this one repeats, with the same input. Absent for a first run. Optional.
  * @param retriedBy Run that repeats this one. Absent if there is none. Optional.
  * @param retryable Whether {@code retry} can repeat the run. Optional.
@@ -119,7 +120,10 @@ public record RecordedRun(
     public Builder plannedAt(Instant value) { this.plannedAt = value; return this; }
     /** Reason why the run does not start although it is the next one. Absent for other runs. See {@link RunHold}. Optional. */
     public Builder heldBy(String value) { this.heldBy = value; return this; }
-    /** True if it is {@code running}, and its agent waits for an answer. Only present when a single run is read. Optional. */
+    /**
+     * True if it is {@code running}, and its agent waits for an answer, or in a pause that does not end by itself. Only present when a single run is
+     * read. Optional.
+     */
     public Builder needsPerson(boolean value) { this.needsPerson = value; return this; }
     /** Run that this one repeats, with the same input. Absent for a first run. Optional. */
     public Builder retryOf(String value) { this.retryOf = value; return this; }

@@ -20,7 +20,7 @@ import java.util.List;
  * <li>{@code stopped}: a user has stopped it before its findings were tested.
  * <li>{@code failed}: it has no findings, and {@code message} has the reason.
  * </ul> See {@link ReviewState}.
- * @param needsPerson True if the state is {@code fixing}, and the author waits for an answer. Optional.
+ * @param needsPerson True if the state is {@code fixing}, and the author waits for an answer, or in a pause that does not end by itself. Optional.
  * @param agentType Agent that reviews.
  * @param reviewerSessionId Session of the reviewer, which has {@code metadata.review} and is archived when the reviewer ends. Absent until it exists. Optional.
  * @param checkpoint Checkpoint with the reviewed files, to which the lines of the findings refer.
@@ -91,7 +91,7 @@ public record Review(
      * </ul> See {@link ReviewState}.
      */
     public Builder state(String value) { this.state = value; return this; }
-    /** True if the state is {@code fixing}, and the author waits for an answer. Optional. */
+    /** True if the state is {@code fixing}, and the author waits for an answer, or in a pause that does not end by itself. Optional. */
     public Builder needsPerson(boolean value) { this.needsPerson = value; return this; }
     /** Agent that reviews. */
     public Builder agentType(String value) { this.agentType = value; return this; }
