@@ -13,7 +13,7 @@ for (const version of await releasesWith("team.json")) {
 }
 
 async function continueAsTeam(version: string) {
-  const { sessions, responses, ...team } = await recordedTeam(version);
+  const { sessions, tasks, responses, ...team } = await recordedTeam(version);
   const root = await temporaryFolder();
   const location = join(root, "projects/shop");
   unpackFolder(version, "team-repository", location);
@@ -25,7 +25,7 @@ async function continueAsTeam(version: string) {
     return teamClient(gateway, await person.token());
   };
 
-  const { call, get, post, run, deliver } = await signIn("ada@example.com");
+  const { call, get, post, run, deliver, landings } = await signIn("ada@example.com");
   expect(await call("PATCH", `/repositories/${team.repositoryId}`, { location })).toMatchObject({ location });
   await expect.poll(() => get(`/repositories/${team.repositoryId}`)).toMatchObject({ state: "ready" });
   for (const [path, response] of Object.entries(responses)) expect(await get(path), path).toMatchObject(response);
@@ -42,4 +42,10 @@ async function continueAsTeam(version: string) {
   await post(`/sessions/${sessions.reduced}/unarchive`);
   const { text } = await run(sessions.reduced, "cat ü.txt .env node_modules/a; stat -c %a .env");
   expect(text).toBe("uncommitted\nignored\ninstalled\n600\n");
+
+  if (tasks === undefined) return;
+  await landings.approve(tasks.held);
+  expect(await landings.until(tasks.waiting)).toMatchObject({ state: "landed" });
+  expect(await git(location, "log", "--first-parent", "--format=%s", "main")).toBe("Copy notes\nAdd CI\nAdd notes\nChange");
+  expect(await git(location, "show", "main:copy.txt")).toBe("notes\ntrue");
 }

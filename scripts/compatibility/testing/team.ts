@@ -1,8 +1,9 @@
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { Session } from "../../../generated/gateway/types.ts";
+import type { LandingState, Session } from "../../../generated/gateway/types.ts";
 import { comparisonClient, TEST_COMMAND } from "../../../server/repositories/comparisons/testing/test-comparisons.ts";
+import { landingClient } from "../../../server/repositories/landings/testing/test-landings.ts";
 import { FLAWED_WORK, reviewedFiles, reviewTeam } from "../../../server/repositories/reviews/testing/test-reviews.ts";
 import { until } from "../../../server/test/fixtures/concordance-process.ts";
 import { commitFiles } from "../../../server/test/fixtures/git-repository.ts";
@@ -18,6 +19,8 @@ export interface RecordedTeam {
   readonly sessions: Readonly<Record<"delivered" | "fork" | "reduced" | "hidden", string>>;
   /** Turn of `delivered` that has written `draft.txt`, after the commit. */
   readonly draftTurnId: string;
+  /** Sessions of a job's tasks, of which the last waits for the held one. Recorded since 0.5.0. */
+  readonly tasks?: Readonly<Record<"landed" | "held" | "waiting", string>>;
   /** Responses to the owner's GET requests, by path. */
   readonly responses: Readonly<Record<string, object>>;
 }
@@ -40,9 +43,10 @@ export async function teamEnvironment(root: string): Promise<Record<string, stri
 
 export function teamClient(gateway: IdentityGateway, token: string) {
   const { call, post } = comparisonClient(gateway, token);
+  const landings = landingClient(gateway, token);
   const get = <Body = object>(path: string) => call<Body>("GET", path);
   return {
-    ...{ call, get, post },
+    ...{ call, get, post, landings },
     run: (sessionId: string, text: string) => post<{ turnId: string; text: string }>("/turns", { sessionId, text }),
     /** Commits the changes of a session, and brings them into the repository as a branch. */
     async deliver(id: string, message: string): Promise<string> {
@@ -61,10 +65,14 @@ export async function workAsTeam(gateway: IdentityGateway, root: string): Promis
   await rm(join(location, ".git/hooks"), { recursive: true, force: true });
   const owner = await gateway.owner();
   await new Person(gateway.url).join(await owner.invite("bob@example.com"), "bob@example.com");
-  const { call, get, post, run, deliver } = teamClient(gateway, await owner.token());
+  const { call, get, post, run, deliver, landings } = teamClient(gateway, await owner.token());
   expect(await call("PATCH", "/settings", { settings: { limit: 5 } })).not.toHaveProperty("code");
   const { key: apiKey } = await post<{ key: string }>("/api-keys", { name: "Script", permissions: ["session:read"] });
-  const settings = { setupCommand: "mkdir -p node_modules; echo installed > node_modules/a", testCommand: TEST_COMMAND };
+  const settings = {
+    setupCommand: "mkdir -p node_modules; echo installed > node_modules/a",
+    testCommand: TEST_COMMAND,
+    fixCommand: "true",
+  };
   const { id: repositoryId } = await post("/repositories", { kind: "folder", location, branchPattern: "work/{slug}", ...settings });
   const open = async (name: string, visibility?: Session["visibility"]) =>
     (await post("/sessions", { name, visibility, agentType: "author", source: { repositoryId } })).id;
@@ -87,9 +95,23 @@ export async function workAsTeam(gateway: IdentityGateway, root: string): Promis
   const hidden = await open("Hidden", "private");
   await run(hidden, "echo private");
 
+  const task = async (commitMessage: string, script: string, state: LandingState, after?: string) => {
+    const id = await landings.task(repositoryId, script, {
+      job: "Shop",
+      commitMessage,
+      skipReview: true,
+      ...(after && { after: [after] }),
+    });
+    await until(`the task is ${state}`, async () => (await landings.latest(id)).state === state);
+    return id;
+  };
+  const landed = await task("Add notes", "echo notes > notes.txt", "landed");
+  const held = await task("Add CI", "mkdir .ci; echo true > .ci/run", "held", landed);
+  const tasks = { landed, held, waiting: await task("Copy notes", "cat notes.txt .ci/run > copy.txt", "waiting", held) };
+
   const sessions = { delivered, fork, reduced, hidden };
   const paths = [
-    ...["/settings", "/members", "/api-keys", "/repositories", "/host-grants", review],
+    ...["/settings", "/members", "/api-keys", "/repositories", "/host-grants", "/landings?job=Shop", review],
     ...Object.values(sessions).flatMap((id) => [`/sessions/${id}`, `/sessions/${id}/messages`]),
     ...[delivered, fork].map((id) => `/sessions/${id}/changes`),
   ];
@@ -98,5 +120,5 @@ export async function workAsTeam(gateway: IdentityGateway, root: string): Promis
     responses[path] = JSON.parse(JSON.stringify(await get(path), (key, value) => (VOLATILE.has(key) ? undefined : value)));
     expect(responses[path], path).not.toHaveProperty("code");
   }
-  return { apiKey, repositoryId, sessions, draftTurnId, responses };
+  return { apiKey, repositoryId, sessions, draftTurnId, tasks, responses };
 }
