@@ -160,10 +160,4 @@ test("a hold for a lock file proposes the fix command", async () => {
   await page.getByRole("button", { name: "Use this fix command" }).click();
   await page.getByText("The fix command is saved.").waitFor();
   expect(await call("GET", `/repositories/${repositoryId}`)).toMatchObject({ fixCommand: "npm install --package-lock-only" });
-  await page.goto(`${gateway.url}/settings/repositories`); //SHOT
-  await page
-    .getByRole("button", { name: /Set-up/ })
-    .first()
-    .click(); //SHOT
-  await page.getByLabel("Fix command").scrollIntoViewIfNeeded(); //SHOT
 });
