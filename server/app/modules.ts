@@ -108,6 +108,7 @@ export async function createModules(core: Core, port: number, connections: () =>
     onTitle: (title, session, tenantId) => void sessions.sessions.takeTitle(title, session, tenantId),
     switchAgent: (...request) => void sessions.pauses.switchAgent(...request),
     onIntervention: (session, cause) => landings.service.interrupt(session, cause),
+    hasLimitedLanding: (tenantId, sessionId) => landings.hasCostLimit(tenantId, sessionId),
     mcpToken: (...request) => sessions.mcpConnections.token(...request),
     readConfig: (...request) => readForAgent(settings.configStore, ...request),
     describeReviews: (call) => reviews.service.describe(call),

@@ -21,6 +21,8 @@ export interface SessionHooks extends ApproverSources, RuntimeHooks {
   readonly onCommitted: (committed: readonly Committed[]) => void;
   /** Whether a tenant may use a folder of the machine. */
   readonly permitsProject: (tenantId: string, folder: string) => Promise<boolean>;
+  /** Whether a session has an open landing with `maxCost`. */
+  readonly hasLimitedLanding: (tenantId: string, sessionId: string) => Promise<boolean>;
   /** Returns the labels that a repository requires of a worker; none if it was removed. */
   readonly repositoryLabels: (tenantId: string, repositoryId: string) => Promise<readonly string[]>;
   /** Returns the sessions of the other gateways; null if the gateway is alone. */

@@ -141,6 +141,7 @@ export function createSessionParts(context: ModuleContext, needs: Needs): Sessio
   const activity = new ActivityFeed({ broadcaster, directory, list, hooks });
   return {
     ...shared,
+    hooks,
     usageLimits,
     podium,
     demandOf,

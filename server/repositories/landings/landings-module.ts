@@ -1,5 +1,6 @@
 import type { Module, ModuleContext } from "../../core/modules/module.ts";
 import type { People } from "../../identity/people/people-module.ts";
+import type { SessionHooks } from "../../sessions/session-hooks.ts";
 import type { Sessions } from "../../sessions/sessions-module.ts";
 import type { AutomationCosts } from "../jobs/automation-costs.ts";
 import type { repositoriesModule } from "../repositories-module.ts";
@@ -13,6 +14,7 @@ import { LandingStore } from "./landing-store.ts";
 import { Landings } from "./landings.ts";
 import { LandingsOperations } from "./landings-operations.ts";
 import { SessionTests } from "./session-tests.ts";
+import { hasEnded } from "./stored-landing.ts";
 import { releaseJob } from "./tasks/release-job.ts";
 
 interface Needs {
@@ -46,10 +48,14 @@ export function landingsModule(context: ModuleContext, { sessions, people, repos
   return {
     service,
     parts,
+    async hasCostLimit(tenantId, sessionId) {
+      const latest = await store.latest(tenantId, sessionId);
+      return latest !== null && !hasEnded(latest.phase) && latest.options.maxCost !== undefined;
+    },
     operations: { landings: new LandingsOperations(store, service), sessionTests },
     jobs: [...stepJobs(parts), testJob(parts), admitJob(parts), releaseJob(parts), announceJob(parts, service), sessionTests.job()],
     // A removal has nothing to write, because a landing checks its approver before it acts.
     holdingsOf: async (tenantId, userId) =>
       (await store.approvedBy(tenantId, userId)).map(({ id, sessionId }) => ({ kind: "landing", id, sessionId, outcome: "stopped" })),
-  } satisfies Module & { service: Landings; parts: LandingParts };
+  } satisfies Module & { service: Landings; parts: LandingParts; hasCostLimit: SessionHooks["hasLimitedLanding"] };
 }

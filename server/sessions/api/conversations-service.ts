@@ -18,9 +18,11 @@ import { audienceOf } from "../log/broadcaster.ts";
 import type { McpServers } from "../mcp/mcp-servers.ts";
 import { persisted } from "../restoring/persisted.ts";
 import type { SessionCall } from "../session-call.ts";
+import type { SessionHooks } from "../session-hooks.ts";
 import type { SessionParts } from "../session-parts.ts";
 import { toSession } from "../session-record.ts";
 import type { SideQuestions } from "./background/side-questions.ts";
+import { hasLimitedTurn } from "./background/turn-supervisor.ts";
 import { forkSettingsEvents } from "./initial-settings.ts";
 import type { SessionsServiceOptions } from "./sessions-service.ts";
 
@@ -31,6 +33,7 @@ export interface ConversationsServiceOptions
   extends Pick<ModuleContext, "storage">,
     Pick<SessionParts, "catalogues" | "sandboxPolicy" | "hosts" | "approvers" | "podium" | "placement" | "broadcaster" | "activity">,
     Pick<SessionsServiceOptions, "defaultsOf"> {
+  readonly hooks: Pick<SessionHooks, "hasLimitedLanding">;
   readonly copies: Pick<CopyRemover, "after">;
   readonly mcpServers: Pick<McpServers, "checkAgent">;
   readonly questions: Pick<SideQuestions, "ask">;
@@ -135,7 +138,7 @@ export class ConversationsService implements ConversationsHandlers<SessionCall> 
    * @throws GatewayError FORBIDDEN, AGENT_NOT_FOUND, INVALID_MESSAGE, CONFLICT, CONFIG_UNAVAILABLE
    */
   async #admitAgent(agentType: string, settings: NewConversation["settings"], call: SessionCall): Promise<DurableEventBody[]> {
-    const { catalogues, approvers, mcpServers, defaultsOf } = this.#options;
+    const { catalogues, approvers, mcpServers, defaultsOf, hooks } = this.#options;
     const { tenantId, userId } = call.membership;
     const { id: sessionId, createdBy: creator, projectId } = call.session.record;
     requirePermission(call.membership, "session:create");
@@ -146,6 +149,7 @@ export class ConversationsService implements ConversationsHandlers<SessionCall> 
     const conflict = this.#conflictOf(agentType, agents.entries.get(agentType), call);
     if (conflict !== null) throw new GatewayError("CONFLICT", conflict);
     await mcpServers.checkAgent(tenantId, { agentType, sessionId });
+    if (hasLimitedTurn(call.session) || (await hooks.hasLimitedLanding(tenantId, sessionId))) agents.checkPrice(agentType, "/agentType");
     const project = projectId === null ? {} : await defaultsOf(tenantId, projectId);
     return forkSettingsEvents({ agentType, settings, userId }, false, project);
   }

@@ -40,6 +40,7 @@ export const NO_HOOKS: SessionHooks = {
   mcpToken: async () => ({ reason: "These sessions have no connections." }),
   startInBackground: () => Promise.reject(new Error("These sessions have no terminals.")),
   onHandOver: async () => undefined,
+  hasLimitedLanding: async () => false,
   repositoryLabels: async () => [],
   permitsProject: async () => false,
   remoteSessions: () => null,

@@ -96,6 +96,9 @@ async function runTurn(step: Step, paragraphs: Paragraphs, time: WorkingTime): P
     id: `${landing.id}.${key.step}`,
     prompt: async (isRepeated) => {
       await expectSpace(step, `${name} begins when it has space again.`);
+      // The agent may have lost its price since the approval.
+      if (landing.options.maxCost !== undefined)
+        (await parts.sessions.catalogues.of(key.tenantId)).checkPrice(session.record.agentType, "/maxCost");
       const rejected = approval.isInAdvance ? REJECTED_WORK : REJECTED_REPAIR;
       const rejections = (landing.rejections ?? []).map((comment) => `${rejected}\n${withoutFileMentions(comment)}`);
       const text = [...(await paragraphs(isRepeated)), advice, ...rejections].filter(Boolean).join("\n\n");

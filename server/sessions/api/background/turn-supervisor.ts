@@ -20,6 +20,9 @@ import { costOf, cutShort, workEnd } from "./turn-outcome.ts";
 const OF_INTEREST = /^\{"type":"(?:turn_complete|turn_stopped|turn_error|usage\.updated)"/;
 const CHANGE = /^\{"type":"(?:turn_started|permission_requested|question_requested|approval_resolved|question_answered|queue\.updated)"/;
 
+/** Number of the supervised turns with a cost limit that each session has. */
+const limitedTurns = new WeakMap<SessionRuntime, number>();
+
 export interface SupervisorParts extends Pick<ModuleContext, "storage"> {
   readonly broadcaster: Pick<Broadcaster, "joinLog" | "leaveLog">;
   readonly turns: Pick<TurnsService, "acceptTurn">;
@@ -210,6 +213,11 @@ export class TurnSupervisor implements Subscriber {
   }
 }
 
+/** Whether a turn with a cost limit is queued, running or paused. An agent without a price must not take it over. */
+export function hasLimitedTurn(session: SessionRuntime): boolean {
+  return (limitedTurns.get(session) ?? 0) > 0;
+}
+
 /** Returns the ID of a turn that was accepted earlier; undefined if there is none. */
 export async function findTurn(storage: Storage, { log }: SessionRuntime, clientTurnId: string): Promise<string | undefined> {
   // A session without events has no database yet.
@@ -237,6 +245,10 @@ export async function runSupervised(
     if (policy) await answerRequests(call.session, turnId, policy, turn.currentCall).catch(warn);
     if (--answering === 0 && !isOver) turn.onSettled?.();
   };
+  const countLimited = (change: number) => {
+    if (Number.isFinite(turn.maxCost)) limitedTurns.set(call.session, (limitedTurns.get(call.session) ?? 0) + change);
+  };
+  countLimited(1);
   try {
     const earlier = await findTurn(parts.storage, call.session, clientTurnId);
     interrupted.throwIfAborted();
@@ -267,6 +279,7 @@ export async function runSupervised(
     }
   } finally {
     isOver = true;
+    countLimited(-1);
     supervisor.close();
   }
 }
