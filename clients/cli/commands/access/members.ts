@@ -93,7 +93,7 @@ async function holdingsOf(rest: RestClient, userId: string): Promise<Result> {
     holdings,
     ["KIND", "ID", "ON REMOVAL", "ABOUT"],
     ({ kind, id, outcome, sessionId, name = sessionId && `session ${sessionId}` }) =>
-      [kind, id, outcome, name ?? ""].map((text) => oneLine(text, TEXT_LENGTH)),
+      [kind, id, kind === "landing" ? "held" : outcome, name ?? ""].map((text) => oneLine(text, TEXT_LENGTH)),
     "The member has no keys, automations or other work.",
   );
 }
