@@ -835,7 +835,8 @@ type SessionConversationsService struct{ client *Client }
 // Start starts a new conversation on the same files. The agent then knows none of the earlier turns, which remain in the history. Workspace,
 // branch, terminals and pull request stay. Fails with `TURN_IN_PROGRESS` while a turn is running or queued. Another agent fails with
 // `INVALID_MESSAGE` if it cannot use an MCP server of the session, and with `CONFLICT` if the session would lose its sandbox, if running
-// terminals have other rules than its sandbox, or if it cannot work in the folder of a session that works in place.
+// terminals have other rules than its sandbox, or if it cannot work in the folder of a session that works in place. An agent without a
+// price fails with `INVALID_MESSAGE` while the session has an open landing with `maxCost`.
 //
 // `POST /api/v1/sessions/{sessionId}/conversations`. Requires `session:write`.
 func (s *SessionConversationsService) Start(ctx context.Context, sessionID string, body NewConversation, options ...CallOption) (*ConversationReference, error) {

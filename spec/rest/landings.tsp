@@ -79,7 +79,8 @@ union LandingState {
  *   or has changed tests that cannot be run.
  * - `protected_files`: a task or a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
  * - `repair_failed`: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
- * - `changed`: code has changed for a comment, or somebody else has pushed or edited files.
+ * - `changed`: code has changed for a comment, or somebody else has pushed or edited files. After the restore of a backup, it is also the
+ *   reason if the base has a newer commit with the same subject.
  * - `base_fails`: the base fails without the work. The landing waits.
  * - `timed_out`: the tests of the base exceed their time limit without the work. The landing waits.
  * - `base_moves`: others have changed the base during three of its test runs. The landing waits, and tries again.
@@ -91,7 +92,7 @@ union LandingState {
  * - `limit`: the rounds, credits or minutes are used up.
  * - `checks`: checks are missing or cancelled for 10 minutes, or make no progress for 6 hours.
  * - `blocked`: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server
- *   is unreachable for 6 hours, or if a required review is missing for 7 days.
+ *   is unreachable for 6 hours, if a required review is missing for 7 days, or after the restore of a backup.
  */
 union HoldReason {
   "other_tasks",

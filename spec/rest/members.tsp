@@ -104,7 +104,10 @@ model Holding {
   /** Session that it belongs to, if there is one. */
   sessionId?: SessionId;
 
-  /** Effect of the removal of the member. Something that is `transferred` stays switched off until somebody switches it on. */
+  /**
+   * Effect of the removal of the member. Something that is `transferred` stays switched off until somebody switches it on. A landing that
+   * is `stopped` does not end: it is held until somebody else approves it.
+   */
   outcome: "stopped" | "deleted" | "transferred" | "kept";
 }
 

@@ -51,7 +51,8 @@ interface SessionConversations {
    * Starts a new conversation on the same files. The agent then knows none of the earlier turns, which remain in the history. Workspace,
    * branch, terminals and pull request stay. Fails with `TURN_IN_PROGRESS` while a turn is running or queued. Another agent fails with
    * `INVALID_MESSAGE` if it cannot use an MCP server of the session, and with `CONFLICT` if the session would lose its sandbox, if running
-   * terminals have other rules than its sandbox, or if it cannot work in the folder of a session that works in place.
+   * terminals have other rules than its sandbox, or if it cannot work in the folder of a session that works in place. An agent without a
+   * price fails with `INVALID_MESSAGE` while the session has an open landing with `maxCost`.
    */
   @summary("Starts a new conversation")
   @post

@@ -9,6 +9,7 @@ import { createLogger } from "../../core/observability/logger.ts";
 import { BY_HOST, platformEvent } from "../../core/platform/platform-entry.ts";
 import { removeTree } from "../../core/storage/data-folder/remove-tree.ts";
 import { ownVersion } from "../../core/util/own-version.ts";
+import { holdRestored, OPEN_LANDINGS, type OpenLanding } from "../../repositories/landings/restored-landings.ts";
 import { setEpochs } from "../../sessions/session-store.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Query } from "../database/database.ts";
@@ -26,8 +27,8 @@ const RENEWALS: readonly string[] = [
 ];
 
 /**
- * Prepares a database that was restored from a backup: its logs are shorter than clients know them, so all get a new epoch. It can be
- * repeated. Returns the number of sessions.
+ * Prepares a database that was restored from a backup: its logs are shorter than clients know them, so all get a new epoch. Its open
+ * landings are held. It can be repeated. Returns the number of sessions.
  *
  * @throws StorageError if a gateway is running, or the database or the shared folder cannot be used
  */
@@ -38,7 +39,7 @@ export async function prepareRestored(config: ClusterConfig): Promise<number> {
     const logger = createLogger("silent");
     const cluster = await openCluster({ config, dataDir, version: ownVersion(), logger, onFault: () => undefined });
     try {
-      return await renewEpochs(cluster);
+      return await renew(cluster);
     } finally {
       await cluster.leave();
       await cluster.storage.close();
@@ -61,11 +62,13 @@ async function endGateways(query: Query): Promise<void> {
   for (const { gateway } of before) await query(DECLARE_GONE, [gateway, null, null]);
 }
 
-async function renewEpochs({ storage, database }: Cluster): Promise<number> {
+async function renew({ storage, database }: Cluster): Promise<number> {
   const renewal = setEpochs(randomUUID());
   let sessions = 0;
   for (const tenantId of await storage.registries()) {
-    const [count = 0] = await storage.transact({ kind: "registry", tenantId }, [renewal]);
+    const registry = { kind: "registry", tenantId } as const;
+    const open = await storage.query<OpenLanding>(registry, OPEN_LANDINGS, []);
+    const [count = 0] = await storage.transact(registry, [renewal, ...holdRestored(open, Date.now())]);
     sessions += count;
   }
   for (const sql of RENEWALS) await database.query(sql);

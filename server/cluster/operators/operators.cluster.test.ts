@@ -1,4 +1,5 @@
 import { mkdir, rename, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import type { Readiness } from "../../../generated/gateway/types.ts";
@@ -7,6 +8,8 @@ import { checkSizes } from "../../app/commands/doctor/check-sizes.ts";
 import { runInCluster } from "../../app/commands/operator/in-cluster.ts";
 import { monitoredMetrics } from "../../features/gateways/testing/monitored-metrics.ts";
 import { apiOf } from "../../features/tenants/testing/test-tenants.ts";
+import { landingClient, SHOP } from "../../repositories/landings/testing/test-landings.ts";
+import { createRepository } from "../../test/fixtures/git-repository.ts";
 import { startCuttingProxy } from "../testing/cutting-proxy.ts";
 import { startTestCluster } from "../testing/test-cluster.ts";
 
@@ -101,6 +104,22 @@ test("commands of operators change the shared data, and after a restore clients 
   expect(await again.join(sessionId, { afterSeq: seq, epoch })).toMatchObject({ resume: "reset" });
   expect((await apiOf(after.url, "dev")("GET", "billing/ledger")).body.items).toMatchObject([{ amount: "250" }]);
   expect((await run("journal")).text).toContain("cluster.restored");
+});
+
+test("the open landings of a restored database are held", async () => {
+  const cluster = await startTestCluster();
+  const options = { config: { repositoryRoots: [{ tenantId: null, path: tmpdir() }] } };
+  const before = await cluster.start(options);
+  const api = landingClient(before);
+  const repository = await api.post("/repositories", { kind: "folder", location: await createRepository(SHOP), testCommand: "true" });
+  const session = async () => (await api.post("/sessions", { agentType: "echo", source: { repositoryId: repository.id } })).id;
+  const id = await session();
+  await api.land(id, { task: "Work", skipReview: true, after: [await session()] });
+  await before.close();
+  for (const _repetition of [1, 2]) await runInCluster(cluster.env, { name: "restored", argument: "", tenantId: "dev" });
+  const again = landingClient(await cluster.start(options));
+  expect(await again.latest(id)).toMatchObject({ state: "held", reason: "blocked", steps: [{ kind: "approved" }, { kind: "held" }] });
+  await expect.poll(() => again.call("GET", `/sessions/${id}`)).toMatchObject({ landing: { state: "held" } });
 });
 
 test("the doctor warns while only fronts run", async () => {

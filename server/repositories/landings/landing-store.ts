@@ -47,6 +47,13 @@ export interface Cause {
   readonly also?: (changed: StoredLanding, before: StoredLanding | null) => readonly Statement[];
 }
 
+interface Change {
+  readonly before: StoredLanding;
+  readonly after: StoredLanding;
+  /** Version of the row that has `before`. */
+  readonly version: number;
+}
+
 /** Does one phase on the owner of the session. */
 export const STEP_JOB: JobType<StepInput> = "landing.step";
 /** Does the phase `test` on a worker. */
@@ -149,10 +156,7 @@ export class LandingStore {
       const { landing: before, version } = stored;
       const after = advance(before, event, now());
       if (JSON.stringify({ ...after, updatedAt: before.updatedAt }) === JSON.stringify(before)) return before;
-      const sql =
-        "UPDATE landings SET queue = ?, phase = ?, has_lane = ?, step = ?, document = ?, version = version + 1 WHERE id = ? AND version = ?";
-      const update = { sql, params: [...valuesOf(after), version], expectChanges: 1 };
-      await storage.transact({ kind: "registry", tenantId: key.tenantId }, [update, ...consequences(before, after, cause, event)]);
+      await storage.transact({ kind: "registry", tenantId: key.tenantId }, changeOf({ before, after, version }, cause, event));
       return after;
     };
     return this.#changes.run(key.landingId, () => retryOnConflict(change));
@@ -175,6 +179,19 @@ export class LandingStore {
   }
 }
 
+/** Returns the statements that store a change, and what follows from it. They fail unless the row still has the version. */
+export function changeOf({ before, after, version }: Change, cause: Cause, event: LandingEvent): Statement[] {
+  const sql =
+    "UPDATE landings SET queue = ?, phase = ?, has_lane = ?, step = ?, document = ?, version = version + 1 WHERE id = ? AND version = ?";
+  return [{ sql, params: [...valuesOf(after), version], expectChanges: 1 }, ...consequences(before, after, cause, event)];
+}
+
+/** Returns the statements that add the job of the present step. */
+export function stepJob(landing: StoredLanding): Statement[] {
+  const { id: landingId, sessionId, step } = landing;
+  return addJob({ ...jobKeyOf(landing), input: { landingId, sessionId, step, queue: queueOf(landing) } });
+}
+
 /** Only these jobs hand out the lane of a queue, and they run one after the other. */
 export function admitNext(queue: string, causeId?: string): Statement[] {
   return addJob({ type: ADMIT_JOB, input: omitUndefined({ queue, causeId }), lane: `landings/${queue}` });
@@ -185,22 +202,24 @@ export function releaseTasks(): Statement[] {
   return addJob({ type: RELEASE_JOB, input: {}, lane: "landings/tasks" });
 }
 
+function jobKeyOf({ id, phase, step }: StoredLanding): { type: JobType<StepInput>; dedupeKey: string } {
+  return { type: phase === "test" ? TEST_JOB : phase === "fix" ? FIX_JOB : STEP_JOB, dedupeKey: `${id}.${step}` };
+}
+
 function valuesOf(landing: StoredLanding): SqlValue[] {
   const { id, phase, hasLane, step } = landing;
   return [hasEnded(phase) ? null : queueOf(landing), phase, Number(hasLane), step, JSON.stringify(landing), id];
 }
 
 function consequences(before: StoredLanding | null, after: StoredLanding, { actor, also }: Cause, event?: LandingEvent): Statement[] {
-  const { id: landingId, sessionId, step, phase } = after;
+  const { sessionId, step, phase } = after;
   const [queue, landing, isNewStep] = [queueOf(after), statusOf(after), step !== before?.step];
-  const job = { type: phase === "test" ? TEST_JOB : phase === "fix" ? FIX_JOB : STEP_JOB, dedupeKey: `${landingId}.${step}` };
   const statements = [...(also?.(after, before) ?? []), ...(isNewStep ? entriesOf(before, after, actor, event) : [])];
   if (!isDeepStrictEqual(landing, before && statusOf(before))) {
     statements.push(...addJob({ type: ANNOUNCE_JOB, input: { sessionId, landing }, lane: `landings/${sessionId}` }));
   }
-  if (isNewStep && !["await_tasks", "queue", "held", "ready"].includes(phase))
-    statements.push(...addJob({ ...job, input: { landingId, sessionId, step, queue } }));
-  if (!isNewStep && after.stop !== undefined && before?.stop === undefined) statements.push(runJobNow(job));
+  if (isNewStep && !["await_tasks", "queue", "held", "ready"].includes(phase)) statements.push(...stepJob(after));
+  if (!isNewStep && after.stop !== undefined && before?.stop === undefined) statements.push(runJobNow(jobKeyOf(after)));
   const concernsTasks = (each: Phase) => hasEnded(each) || ["await_tasks", "work", "held"].includes(each);
   if (isNewStep && (before === null || [before.phase, phase].some(concernsTasks))) statements.push(...releaseTasks());
   return [...statements, ...(before === null ? admitNext(queue) : queueConsequences(before, after, event))];

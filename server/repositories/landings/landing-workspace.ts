@@ -9,7 +9,7 @@ import { turnInProgress } from "../../sessions/errors.ts";
 import { absentPaths } from "../../sessions/git/checkpoint.ts";
 import type { CheckpointStore } from "../../sessions/git/checkpoint-store.ts";
 import { GitError } from "../../sessions/git/git.ts";
-import { resolveRevisions } from "../../sessions/git/store-queries.ts";
+import { resolveRevisions, treeOf } from "../../sessions/git/store-queries.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { isWorking } from "../../sessions/state/session-state.ts";
@@ -27,7 +27,7 @@ import type { Remote } from "../remotes/remote.ts";
 import type { LandingParts } from "./landing-parts.ts";
 import { type StoredLanding, subjectWith, type Work } from "./stored-landing.ts";
 
-type Target = Pick<StoredLanding, "way" | "base" | "options">;
+type Target = Pick<StoredLanding, "way" | "base" | "options" | "isRestored">;
 
 /** The clone of a session and its base, as a landing uses them. Use it on the owner of the session. Throws GatewayError, GitError. */
 export class LandingWorkspace {
@@ -97,8 +97,10 @@ export class LandingWorkspace {
       approved,
       isRead: unfinished === null,
     });
-    if (committed === null) throw new GatewayError("INVALID_STATE", "The session has no changes to land.");
-    return committed;
+    if (committed !== null) return committed;
+    // The base may have got these commits since the backup. The next step then ends the landing.
+    if (this.#target.isRestored && (await treeOf((await this.store()).git, work.head)) === work.files) return work;
+    throw new GatewayError("INVALID_STATE", "The session has no changes to land.");
   }
 
   /** Aborting an update would discard all edits of its conflicting files. @throws GatewayError INVALID_STATE if there are some */

@@ -168,7 +168,7 @@ export interface PushedCommit extends Pick<Candidate, "tree"> {
   usesQueue?: boolean;
 }
 
-/** A landing as the registry stores it. Only `advance` changes it. Times are in Unix milliseconds. */
+/** A landing as the registry stores it. Only `advance` and `afterRestore` change it. Times are in Unix milliseconds. */
 export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repositoryId" | "base"> {
   readonly way: LandingWay;
   readonly createdAt: number;
@@ -258,6 +258,8 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   /** Files that have had conflicts. Even an approval does not let their markers land. */
   conflicted?: readonly string[];
   sentComments: readonly string[];
+  /** Whether it comes from a restored backup, so that the base may have its work already. */
+  isRestored?: true | undefined;
   /** Whether the merge may have been sent. A stop then has to wait for its result. */
   isSent: boolean;
   stop?: { readonly message: string; readonly stopsTurn: boolean };

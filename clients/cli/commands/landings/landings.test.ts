@@ -118,6 +118,16 @@ test("stop names the command that restores an undone repair", async () => {
   expect(note).toMatch(/is undone\.\n.*diminuendo sessions undo-discard aaaa d1$/);
 });
 
+test("retry-all continues only the blocked tasks of a job, oldest first", async () => {
+  const reasons = { cccc: "blocked", bbbb: "unread", aaaa: "blocked" };
+  const tasks = Object.entries(reasons).map(([sessionId, reason]) => ({ ...landing("held"), sessionId, reason }));
+  const list = ({ sessionId }: { sessionId?: string }) =>
+    sessionId === undefined ? tasks : { body: { items: tasks.filter((task) => task.sessionId === sessionId) } };
+  const retry = answer("waiting");
+  expect(await run("landings retry-all", "Shop --no-wait", { landings: { list, retry } })).toMatchObject({ exitCode: 0 });
+  expect(retry.mock.calls).toMatchObject([[{ sessionId: "aaaa" }], [{ sessionId: "cccc" }]]);
+});
+
 test("reject sends its comment", async () => {
   const landings = { list: async () => ({ body: { items: [landing("held")] } }), reject: answer("queued") };
   expect(await run("landings reject", "aaaa Simpler --no-wait", { landings })).toMatchObject({ exitCode: 0 });

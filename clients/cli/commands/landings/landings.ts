@@ -141,6 +141,22 @@ export const COMMANDS = [
     },
   }),
   command({
+    name: "landings retry-all",
+    about: "let all tasks of a job continue that are held as blocked, for example after the restore of a backup",
+    details: "It approves no files, and the tasks keep their order. It exits like land.",
+    example: "diminuendo landings retry-all refunds",
+    arguments: [JOB],
+    options: { "no-wait": APPROVAL["no-wait"] },
+    confirmsDefault: true,
+    async run({ args: [name], options, rest, gateway }) {
+      const landings = await jobLandings(rest, await resolveJob(rest, name));
+      const blocked = landings.flatMap(({ sessionId, reason }) => (reason === "blocked" ? sessionId : []));
+      if (blocked.length === 0) throw new CommandError("No task of the job is held as blocked.");
+      const retry = async (id: string) => rest.landings.retry(await latest(rest, id));
+      return startAndFollow({ rest, gateway }, blocked, retry, !options["no-wait"]);
+    },
+  }),
+  command({
     name: "landings stop",
     about: "stop the landing of a session, and undo a held repair that nobody has read",
     details: "It exits with 1 if the work has landed already, and with 5 if the merge was sent and its result is not known yet.",

@@ -3,10 +3,12 @@ import { cpSync, existsSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { ACCOUNT_SECRETS, CONFIGURATION_FILE, lossWithout } from "../../../core/storage/data-folder/folder-rules.ts";
 import { identityFolder, Layout } from "../../../core/storage/data-folder/layout.ts";
+import type { Statement } from "../../../core/storage/requests.ts";
 import { namesIn } from "../../../core/util/files.ts";
 import { OWN_FOLDER } from "../../../features/settings/config-store.ts";
 import { readSecrets } from "../../../identity/provider/secrets.ts";
 import { DATABASE_FILE } from "../../../identity/provider/store/sqlite-accounts.ts";
+import { holdRestored, OPEN_LANDINGS, type OpenLanding } from "../../../repositories/landings/restored-landings.ts";
 import { setEpochs } from "../../../sessions/session-store.ts";
 import { restoreConfiguration } from "./configuration.ts";
 import { withDatabase } from "./database-copies.ts";
@@ -42,10 +44,9 @@ export async function prepareData(
   }
   const isUsable = (path: string) => existsSync(join(folder, path)) && !manifest.problems.some((problem) => problem.includes(`"${path}"`));
   // A session without a database takes its epoch from the registry. The others get one when their files are opened.
-  const { sql, params } = setEpochs(randomUUID());
+  const renewal = setEpochs(randomUUID());
   for (const tenantId of await namesIn(layout.tenants)) {
-    if (isUsable(`tenants/${tenantId}/registry.db`))
-      withDatabase(layout.registry(tenantId), (registry) => registry.prepare(sql).run(params));
+    if (isUsable(`tenants/${tenantId}/registry.db`)) prepareRegistry(layout.registry(tenantId), renewal);
   }
   const keys = Object.entries(manifest.omittedKeys)
     .filter(([path]) => lossWithout(path) !== null && existsSync(dirname(join(folder, path))))
@@ -56,6 +57,17 @@ export async function prepareData(
     readSecrets(join(folder, ACCOUNT_SECRETS), true);
   }
   return keys;
+}
+
+function prepareRegistry(file: string, renewal: Statement): void {
+  withDatabase(file, (registry) => {
+    // The backup may be older than landings.
+    const hasLandings = (registry.pragma("table_list(landings)") as unknown[]).length > 0;
+    const open = hasLandings ? registry.prepare<[], OpenLanding>(OPEN_LANDINGS).all() : [];
+    registry.transaction(() => {
+      for (const { sql, params } of [renewal, ...holdRestored(open, Date.now())]) registry.prepare(sql).run(params);
+    })();
+  });
 }
 
 function keepKey(folder: string, path: string, fingerprint: string | null, keyFolders: readonly string[]): OmittedKey {

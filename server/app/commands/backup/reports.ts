@@ -58,6 +58,7 @@ export function restoreReport(
   if (links.length > 0) notes.push(`These were links, and now have their data in the data folder itself: ${links.join(", ")}.`);
   if (replaced !== null) notes.push(`What the folder had before is in ${replaced}. Delete it when you no longer need it.`);
   notes.push("Everybody has to sign in again. Members and API keys that were removed since the backup are back: remove them again.");
+  notes.push("Landings and tasks that were open are held until somebody continues or stops them.");
   const ending =
     databaseUrl === undefined
       ? `${dataDir}. Start the gateway.`

@@ -9,6 +9,7 @@ import { queueOf } from "../stored-landing.ts";
 import { chooseMembers } from "./batch.ts";
 import { expectEarlierWork } from "./earlier-work.ts";
 import { expectUnprotected, findUnread, isExplained } from "./guard.ts";
+import { landedSinceBackup } from "./landed-since.ts";
 import { endedElsewhere } from "./pull-request.ts";
 import { commitFromForkPoint, mergeFromForkPoint } from "./relatives.ts";
 import { expectUnchanged, Hold, type Step } from "./step.ts";
@@ -27,6 +28,8 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   // Another commit may be the merge with a fork, from an interrupted attempt.
   if (present.head === work.head) expectUnchanged(landing, present);
   const base = await workspace.fetchBase();
+  const landed = await landedSinceBackup(step, base);
+  if (landed !== null) return landed;
   const store = await workspace.store();
   const last = await readCommit(store.git, work.head);
   const shared = last.parents.includes(base.commit) ? base.commit : await mergeBase(store.git, work.head, base.commit);

@@ -37,6 +37,8 @@ const PHASES: Partial<Record<Phase, (step: Step) => Promise<LandingEvent | null>
   watch,
   merge: afterReviews((step) => (step.landing.way === "pull_request" ? mergePullRequest(step) : mergeDirectly(step))),
   landed: (step) => archive(step).catch(orElse(null, "TURN_IN_PROGRESS")),
+  // Only a restore adds a job for this phase.
+  held: stopAgents,
   stopped: stopAgents,
 };
 
@@ -108,6 +110,7 @@ async function archive({ parts, landing, workspace, call }: Step): Promise<null>
 
 async function stopAgents({ parts, landing, session }: Step): Promise<null> {
   if (landing.options.reviewer !== undefined) await parts.reviews.stopFor(session, landing.id);
-  if (landing.stop?.stopsTurn) await stopTurns(session, ({ clientTurnId }) => clientTurnId?.startsWith(`${landing.id}.`) === true);
+  if (landing.phase === "held" || landing.stop?.stopsTurn)
+    await stopTurns(session, ({ clientTurnId }) => clientTurnId?.startsWith(`${landing.id}.`) === true);
   return null;
 }

@@ -7,6 +7,7 @@ import { clearedOf, isAllUnread } from "../stored-landing.ts";
 import { allowedTests, endUpdate, runAgentTurn } from "./agent-turn.ts";
 import { expectEarlierWork } from "./earlier-work.ts";
 import { withoutHiddenCommits } from "./hidden-commits.ts";
+import { expectNoNamesake } from "./landed-since.ts";
 import { Hold, type Step } from "./step.ts";
 
 const RULES =
@@ -41,6 +42,7 @@ async function updateBranch(step: Step): Promise<string> {
   const { work: present, unfinished } = await workspace.read();
   if (unfinished !== null) return withoutGitSteps(unfinished.view.prompt ?? "");
   const base = await workspace.fetchBase();
+  await expectNoNamesake(step, base);
   await expectEarlierWork(step, base);
   if (await isAncestor((await workspace.store()).git, base.commit, present.head)) return "";
   // The new commits may have other dependencies. This comes first, because a further attempt would find nothing to update.

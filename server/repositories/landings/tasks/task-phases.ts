@@ -27,9 +27,10 @@ export function awaitBase(landing: StoredLanding, { sessionId, message }: Landin
   landing.waitsFor = sessionId;
 }
 
-/** An approval lets a landing continue without the session that has held it. */
+/** An approval lets a landing continue without the session, or the commit from after a backup, that has held it. */
 export function forgetObstacle(landing: StoredLanding): void {
   const { waitsFor, awaited, needed } = landing;
+  if (landing.reason === "changed") landing.isRestored = undefined;
   landing.awaited = awaited?.filter((sessionId) => sessionId !== waitsFor);
   landing.needed = needed?.filter(({ sessionId }) => sessionId !== waitsFor);
 }

@@ -14,7 +14,8 @@ public final class SessionConversationsService {
    * Starts a new conversation on the same files. The agent then knows none of the earlier turns, which remain in the history. Workspace,
    * branch, terminals and pull request stay. Fails with {@code TURN_IN_PROGRESS} while a turn is running or queued. Another agent fails with
    * {@code INVALID_MESSAGE} if it cannot use an MCP server of the session, and with {@code CONFLICT} if the session would lose its sandbox, if running
-   * terminals have other rules than its sandbox, or if it cannot work in the folder of a session that works in place.
+   * terminals have other rules than its sandbox, or if it cannot work in the folder of a session that works in place. An agent without a
+   * price fails with {@code INVALID_MESSAGE} while the session has an open landing with {@code maxCost}.
    * <p><code>POST /api/v1/sessions/{sessionId}/conversations</code>. Requires {@code session:write}.
    */
   public ConversationReference start(String sessionId, NewConversation body, CallOption... options) {

@@ -12,7 +12,7 @@ package diminuendo.model;
  * <li>{@code tests_changed}: new code cannot go to the reviewer, because it has removed or skipped tests, passes only without the approved tests, or has changed tests that cannot be run.
  * <li>{@code protected_files}: a task or a repair has changed hooks or CI files, or new code for the reviewer has changed files that select the tests.
  * <li>{@code repair_failed}: the agent's turn has failed, changed nothing, left conflicts, or undone the work.
- * <li>{@code changed}: code has changed for a comment, or somebody else has pushed or edited files.
+ * <li>{@code changed}: code has changed for a comment, or somebody else has pushed or edited files. After the restore of a backup, it is also the reason if the base has a newer commit with the same subject.
  * <li>{@code base_fails}: the base fails without the work. The landing waits.
  * <li>{@code timed_out}: the tests of the base exceed their time limit without the work. The landing waits.
  * <li>{@code base_moves}: others have changed the base during three of its test runs. The landing waits, and tries again.
@@ -23,7 +23,7 @@ package diminuendo.model;
  * <li>{@code flaky}: a test that the work adds has failed, and then passed. Approving the same files accepts that.
  * <li>{@code limit}: the rounds, credits or minutes are used up.
  * <li>{@code checks}: checks are missing or cancelled for 10 minutes, or make no progress for 6 hours.
- * <li>{@code blocked}: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server is unreachable for 6 hours, or if a required review is missing for 7 days.
+ * <li>{@code blocked}: something else prevents the next step, such as a permission or a rule of the server. It is also the reason if the server is unreachable for 6 hours, if a required review is missing for 7 days, or after the restore of a backup.
  * </ul>
  */
 public final class HoldReason {

@@ -8,7 +8,9 @@ package diminuendo.model;
  * @param id Identifies it among those of its kind.
  * @param name Name for people. Absent if it has none besides its ID. Optional.
  * @param sessionId Session that it belongs to, if there is one. Optional.
- * @param outcome Effect of the removal of the member. Something that is {@code transferred} stays switched off until somebody switches it on. Values: {@code stopped}, {@code deleted}, {@code transferred}, {@code kept}.
+ * @param outcome Effect of the removal of the member. Something that is {@code transferred} stays switched off until somebody switches it on. A landing that
+ * is {@code stopped} does not end: it is held until somebody else approves it.
+ * <p>Values: {@code stopped}, {@code deleted}, {@code transferred}, {@code kept}.
  */
 public record Holding(
     String kind,
@@ -35,7 +37,11 @@ public record Holding(
     public Builder name(String value) { this.name = value; return this; }
     /** Session that it belongs to, if there is one. Optional. */
     public Builder sessionId(String value) { this.sessionId = value; return this; }
-    /** Effect of the removal of the member. Something that is {@code transferred} stays switched off until somebody switches it on. Values: {@code stopped}, {@code deleted}, {@code transferred}, {@code kept}. */
+    /**
+     * Effect of the removal of the member. Something that is {@code transferred} stays switched off until somebody switches it on. A landing that
+     * is {@code stopped} does not end: it is held until somebody else approves it.
+     * <p>Values: {@code stopped}, {@code deleted}, {@code transferred}, {@code kept}.
+     */
     public Builder outcome(String value) { this.outcome = value; return this; }
 
     public Holding build() { return new Holding(kind, id, name, sessionId, outcome); }
