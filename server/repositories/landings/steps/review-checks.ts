@@ -13,7 +13,7 @@ import { isRunnerFile, mayAffectRunner, scriptsOf, settingsMerge } from "../../t
 import { withTestRuns } from "../../test-runs/test-worker.ts";
 import type { FileChange } from "../../test-runs/verdicts/file-change.ts";
 import { testPathMatcher, testPathsAmong } from "../../test-runs/verdicts/test-paths.ts";
-import { countPassed, describeTestChanges, failedNames } from "../../test-runs/verdicts/verdict-tasks.ts";
+import { countPassed, describeTestChanges, failedNames, findRemovedCases } from "../../test-runs/verdicts/verdict-tasks.ts";
 import type { LandingEvent } from "../landing-events.ts";
 import {
   authorOfNewCode,
@@ -28,7 +28,7 @@ import { CandidateRuns } from "./candidate-runs.ts";
 import { Hold, type Step } from "./step.ts";
 
 /** Start of the tests within a source file of Rust. */
-const INLINE_TESTS = /#\[cfg\(test\)\]\s*mod \w+ \{|#\[(\w+::)?test\b/;
+const INLINE_TESTS = /#\[cfg\(test\)\]\s*mod \w+ \{|#\[(\w+::)?(rs)?test(_case)?\b/;
 /** Entries of `package.json` that run programs during an installation or a commit. */
 const AUTOMATIC_ENTRY = /^((pre|post)?(install|prepare)|prepublish|husky|lint-staged|simple-git-hooks)$/;
 /** Test files that the runner loads by their names. A new one can affect all other tests. */
@@ -119,7 +119,8 @@ export async function checkTestFiles(step: Step, unread: Unread): Promise<boolea
   holdFor("protected_files", "changed files that decide which tests run:", withRole("protected"));
   holdFor("tests_changed", "not kept both sides of conflicts in tests or their settings:", conflicts.filter(isRestored));
 
-  const ofTests = await describeTestChanges(key.tenantId, await diff.contents(changes.filter(({ path }) => roles.get(path) === "test")));
+  const tests = await diff.contents(changes.filter(({ path }) => roles.get(path) === "test"));
+  const ofTests = await describeTestChanges(key.tenantId, tests);
   const sources = await diff.contents(changes.filter(({ path }) => path.endsWith(".rs") && roles.get(path) === "code"));
   const inline = await describeTestChanges(key.tenantId, sources.flatMap(inlineTests));
   const named = (kind: "removedTests" | "skippedTests") => [...ofTests, ...inline].flatMap((file) => file[kind].map((name) => `"${name}"`));
@@ -128,6 +129,14 @@ export async function checkTestFiles(step: Step, unread: Unread): Promise<boolea
   holdFor("tests_changed", "deleted", deleted);
   holdFor("tests_changed", "skipped", named("skippedTests"));
   holdFor("tests_changed", "changed existing tests inside", rewritten(inline));
+  // The run of the approved tests shows that they still pass, but not that they are still there for later changes.
+  const removed = await findRemovedCases(key.tenantId, tests);
+  holdFor("tests_changed", "deleted or skipped the test cases or assertions that were at", removed ?? []);
+  const edited = new Set(changes.flatMap(({ path, before, after }) => (before !== null && before.id !== after?.id ? path : [])));
+  const uncompared = tests.flatMap(({ path, oldText, newText }) =>
+    edited.has(path) && (removed === null || oldText === newText) ? path : [],
+  );
+  holdFor("tests_changed", "changed tests that are too large to compare, or are not text:", uncompared);
   // A check can run other tests than the test command does.
   const canRun = approval.tests.command !== null && landing.failedChecks.length === 0;
   const unproven = canRun ? [] : [...rewritten(ofTests), ...withRole("settings")];

@@ -10,6 +10,7 @@ import type { AddedTest, AddedTestResult } from "./test-outcome.ts";
 /** Work that runs in threads, because it takes seconds for large files and outputs. */
 export interface VerdictTasks {
   testChanges: { request: readonly FileChange[]; result: TestChange[] };
+  removedCases: { request: readonly FileChange[]; result: string[] };
   missingNames: { request: FailedRun; result: string[] };
   failedNames: { request: string; result: string[] };
   passedTests: { request: string; result: number };
@@ -26,6 +27,12 @@ export async function describeTestChanges(tenantId: string, files: readonly File
   if (files.length === 0) return [];
   const unread = (file: FileChange): FileChange => ({ ...file, oldText: file.oldText && "", newText: file.newText && "" });
   return (await POOL.run(tenantId, "testChanges", files).catch(nullIfTooLarge)) ?? POOL.run(tenantId, "testChanges", files.map(unread));
+}
+
+/** Runs `removedCases`. Returns null if that exceeds a limit. */
+export async function findRemovedCases(tenantId: string, files: readonly FileChange[]): Promise<string[] | null> {
+  if (files.every(({ oldText }) => oldText === null)) return [];
+  return POOL.run(tenantId, "removedCases", files).catch(nullIfTooLarge);
 }
 
 /** Decides whether a failed run is `incompatible`. Only its whole output can show that nothing else has failed. */

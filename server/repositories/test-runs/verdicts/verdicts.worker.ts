@@ -3,6 +3,7 @@ import { failedTests } from "./failed-tests.ts";
 import { feedbackPrompt } from "./feedback-prompt.ts";
 import { missingNames } from "./missing-names.ts";
 import { newTestFailure } from "./new-test-failures.ts";
+import { removedCases } from "./removed-cases.ts";
 import { testChanges } from "./test-changes.ts";
 import { hasRunTests, passedTests } from "./test-counts.ts";
 import { judgeAddedTest } from "./test-outcome.ts";
@@ -12,6 +13,7 @@ serveTasks<VerdictTasks>({
   missingNames,
   judgeAddedTest,
   testChanges,
+  removedCases,
   newTestFailure,
   hasRunTests,
   passedTests,
