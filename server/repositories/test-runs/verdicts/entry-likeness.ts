@@ -17,7 +17,7 @@ export function countEach(items: readonly string[]): Map<string, number> {
 }
 
 export function isLiteral(token: string): boolean {
-  return /^(?:"|-?\d)/.test(token);
+  return /^(?:"|-?\d|(?:true|false|null|nil|none|undefined)$)/i.test(token);
 }
 
 function words(value: string): string[] {
@@ -32,12 +32,12 @@ export const wordsOf = memoized(({ values }: Entry) => new Set(values.flatMap(wo
 
 const frequencies = memoized((siblings: readonly Entry[]) => countEach(siblings.flatMap((entry) => [...wordsOf(entry)])));
 
-/** Weighs the words of an entry by how well they tell it from its siblings. The words of a string share the weight of one. */
+/** Weighs the words of an entry by how well they distinguish it from its siblings. The words of a string share the weight of one. */
 const weightsOf = memoized(({ values, siblings }: Entry) => {
   const weights = new Map<string, number>();
   for (const parts of [...new Set(values)].map(words))
     for (const word of parts) {
-      const weight = 1 / parts.length / (frequencies(siblings).get(word) ?? 1) ** 2;
+      const weight = 1 / parts.length / (frequencies(siblings).get(word) ?? 1) ** 4;
       weights.set(word, Math.max(weights.get(word) ?? 0, weight));
     }
   return weights;
@@ -54,7 +54,16 @@ export function keptShare(entry: Entry, other: Entry): number {
   return total === 0 ? 0 : kept / total;
 }
 
-/** Returns the share of an entry's strings and numbers that the other one has; 1 if there are none. */
+/** Whether two entries of several values differ in only one of them, such as a title or an expectation. */
+export function differsOnce({ values }: Entry, other: Entry): boolean {
+  return (
+    values.length > 3 &&
+    values.length === other.values.length &&
+    values.filter((value, index) => value !== other.values[index]).length === 1
+  );
+}
+
+/** Returns the share of an entry's literals that the other one has; 1 if there are none. */
 export function keptLiterals(entry: Entry, other: Entry): number {
   const literals = new Set(entry.values.filter(isLiteral));
   return literals.size === 0 ? 1 : literals.intersection(new Set(other.values)).size / literals.size;

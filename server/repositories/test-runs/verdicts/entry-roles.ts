@@ -5,17 +5,17 @@ import type { Entry } from "./text-entries.ts";
 /**
  * - `case`: a row of a table, a line of data, or a call that declares a test. Only a similar entry replaces it.
  * - `value`: a short element of a list. Any other element replaces it.
- * - `check`: an assertion, or a call of a helper with data. Any code in its place replaces it.
+ * - `check`: an assertion, or a repeated call with data. Any code in its place replaces it.
  * - `part`: an argument, a field, a variable or another statement. It may go, but the cases inside of it may not.
  * - `helper`: a function that is not a test. It may go with all that it contains.
  * - `preamble`: an import or documentation. It may change in any way.
  */
 export type Role = "case" | "value" | "check" | "part" | "helper" | "preamble";
 
-export interface RoleContext {
+interface RoleContext {
   /** Whether the entry is in a file of data rather than code. */
   readonly isData: boolean;
-  /** How often each word occurs in the old versions of the changed files. */
+  /** Number of occurrences of each word in the old versions of the changed files. */
   readonly uses: ReadonlyMap<string, number>;
 }
 
@@ -43,7 +43,8 @@ function isRepeated(entry: Entry): boolean {
   return (heads(entry.siblings).get(headOf(entry)) ?? 0) > 1;
 }
 
-function isElement({ within, siblings }: Entry): boolean {
+/** Whether an entry is in a list, as opposed to a block. */
+export function isElement({ within, siblings }: Entry): boolean {
   return within === "(" || within === "[" || (within === "{" && isCommaList(siblings));
 }
 
@@ -69,6 +70,10 @@ function elementRole(entry: Entry, context: RoleContext): Role {
   // An index, the content of an attribute, or parentheses around an expression.
   if (siblings.length === 1 && !entry.endsWithComma && (within === "(" || parent.head.at(-1) !== "[" || /[\w#] \[$/.test(headOf(parent))))
     return "part";
+  // A single word is an argument rather than a table.
+  if (siblings.length === 1 && isScalar && !/[ ,]/.test(head[0] ?? "")) return "part";
+  // An arm of a `match`.
+  if (within === "{" && head.includes("=>") && parent.head.includes("match")) return "part";
   // An option, as opposed to a row with a name.
   if (within === "{" && isScalar && !isLiteral(head[0] ?? "") && (isField || parent.head[0] === "{")) return "part";
   return isScalar && wordsOf(entry).size < 3 ? "value" : "case";
@@ -87,7 +92,7 @@ function statementRole(entry: Entry, { uses }: RoleContext): Role {
   const hasBlock = [entry, ...children].some((each) => /\{$| =>| do\b/.test(headOf(each)));
   if (hasTitle(entry) && (hasBlock || (isRepeated(entry) && PLAIN_CALL.test(head)))) return "case";
   const isAssertion = entry.head.some((token) => ASSERTION.test(token));
-  return isAssertion || ((isRepeated(entry) || PLAIN_CALL.test(head)) && values.some(isLiteral)) ? "check" : "part";
+  return isAssertion || (isRepeated(entry) && values.some(isLiteral)) ? "check" : "part";
 }
 
 /** Whether a call begins with a string, possibly after the context of the test. Standard assertions have none. */

@@ -103,6 +103,7 @@ test.each<[string, string, string | RegExp, string, number]>([
 test.each<[string, string, string | RegExp, string]>([
   ["formatting", WRAPPED, /\("(.*)", (.*)\);/g, "(\r\n\t'$1',\r\n\t$2,\r\n)"],
   ["a group around the tests", WRAPPED, /[\s\S]+/, 'group("fees", () => {\n$&});\n'],
+  ["a new title of a row that has nothing else of its own", 'each([["a", 1, 2, 3], ["b", 1, 2, 3]]);', '"a"', '"c"'],
   ["a renamed wrapper", WRAPPED, /check/g, "verify"],
   ["another value", VALUES, "20", "25"],
   ["less documentation", VALUES, /.*""".*\n/, ""],
@@ -110,6 +111,7 @@ test.each<[string, string, string | RegExp, string]>([
   ["a step less", STEPS, "  reset();\n", ""],
   ["a helper for the assertions", STEPS, /( {2}expect.*\n)+/, "  expectUsualFees();\n"],
   ["an inlined helper", `function reset() {\n  set("a", 1);\n  set("b", 2);\n}\n${STEPS}`, /^[^}]*\}| {2}reset\(\);/g, ""],
+  ["an expectation that a later one has too", "it {\n  a();\n  assert(x, 1);\n  b();\n  assert(x, 2);\n}\n", "1", "2"],
   ["a column less", 'each([\n  ["free", 0, true],\n  ["capped", 900, true],\n]);\n', /, true/g, ""],
   [
     "assertions that become a table",
@@ -120,6 +122,20 @@ test.each<[string, string, string | RegExp, string]>([
 ])("%s removes nothing", (_name, text, from, to) => {
   expect(text.replace(from, to)).not.toBe(text);
   expect(removed(text, text.replace(from, to))).toEqual([]);
+});
+
+test("a similar row elsewhere does not stand for a deleted one", () => {
+  const [zsh, fish] = ["zsh", "fish"].map((shell) => `  ["${shell}", "a", "b", "c", 1, 2],\n`);
+  const other = { path: "u", oldText: null, newText: `each([\n${fish}]);` };
+  const rest = '  ["zsh", 3],\n  ["zsh", 4],\n]);';
+  expect(removedCases([{ path: "t", oldText: `each([\n${zsh}${rest}`, newText: `each([\n${rest}` }, other])).toEqual(["t:2"]);
+});
+
+test("a new test with the same preparation does not stand for a deleted one", () => {
+  const check = (name: string, last: string) =>
+    `check("${name}", () => {\n  const cart = fill(shop, "pen", "ink", "pad");\n  pay(cart, card, "EUR", today);\n  assert(${last});\n});\n`;
+  const first = check("is paid", "cart.isPaid");
+  expect(removed(first + check("has a fee", "cart.fee === 5"), first + check("sends mail", "outbox.size"))).toEqual(["t:9"]);
 });
 
 test("deep nesting does not overflow the stack", () => {

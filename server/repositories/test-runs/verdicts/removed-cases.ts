@@ -1,6 +1,6 @@
 /* Finds the cases and assertions that a change of test files has removed, without knowing how their language declares tests. Pure. */
-import { countEach, keptLiterals, keptShare, keyOf, labelOf, wordsOf } from "./entry-likeness.ts";
-import { headOf, isSkipped, type Role, roleOf } from "./entry-roles.ts";
+import { countEach, differsOnce, keptLiterals, keptShare, keyOf, labelOf, wordsOf } from "./entry-likeness.ts";
+import { headOf, isElement, isSkipped, type Role, roleOf } from "./entry-roles.ts";
 import { type FileChange, subtract } from "./file-change.ts";
 import { type Entry, textEntries } from "./text-entries.ts";
 
@@ -9,6 +9,8 @@ const DATA_FILE = /\.(?:[ct]sv|txt|dat|json[c5l]?|ndjson|ya?ml|toml|ini|xml|md|f
 const KEPT_IN_PLACE = 0.5;
 /** The same for an entry anywhere else, which is more likely to be similar by chance. */
 const KEPT_ELSEWHERE = 0.8;
+/** The share of its literals that such an entry must keep too. A row of fewer than ten has to keep all. */
+const KEPT_LITERALS = 0.9;
 
 /** Returns `path:line` in the old texts for each case that is skipped, or that has neither moved within these files nor been edited. */
 export function removedCases(changes: readonly FileChange[]): string[] {
@@ -42,14 +44,18 @@ class Pairing {
   }
 
   compare(before: readonly Entry[], after: readonly Entry[]): void {
-    const [gone, fresh] = [new Set(subtract(before, after, keyOf)), new Set(subtract(after, before, keyOf))];
+    const [gone, fresh] = differing(before, after);
     const places = new Map([...placesOf(before, gone), ...placesOf(after, fresh)]);
     const [byPlace, byLabel] = [Map.groupBy(fresh, (entry) => places.get(entry)), Map.groupBy(fresh, labelOf)];
     const near = (entry: Entry) => (byPlace.get(places.get(entry)) ?? []).filter((other) => fresh.has(other));
     const pairs = [...gone].flatMap((entry) => {
       const namesakes = new Set(labelOf(entry) === "" ? [] : byLabel.get(labelOf(entry)));
       return [...namesakes, ...near(entry)]
-        .map((other) => ({ entry, other, score: keptShare(entry, other) + (namesakes.has(other) ? KEPT_IN_PLACE : 0) }))
+        .map((other) => ({
+          entry,
+          other,
+          score: keptShare(entry, other) + (namesakes.has(other) || differsOnce(entry, other) ? KEPT_IN_PLACE : 0),
+        }))
         .filter(({ score }) => score >= KEPT_IN_PLACE);
     });
     for (const { entry, other } of pairs.sort((one, other) => other.score - one.score)) {
@@ -79,8 +85,8 @@ class Pairing {
         for (const taken of withDescendants([moved])) this.#added.delete(taken);
         this.#pair(entry, moved);
       } else if (role === "helper" || (isReplaced && (role === "check" || role === "value"))) continue;
-      else if (role === "part" || this.#movedSize(entry) * 2 > entry.values.length)
-        for (const child of entry.children) this.#missing.set(child, isReplaced);
+      else if (role === "part" || (!isElement(entry) && this.#movedSize(entry) * 2 > entry.values.length))
+        for (const child of entry.children) this.#missing.set(child, isReplaced && role === "part");
       else this.#removed.add(entry);
     }
     return this.#removed;
@@ -100,7 +106,7 @@ class Pairing {
     const distance = (other: Entry) => 1 - keptShare(entry, other) + Math.abs(wordsOf(other).size - size) / 1000;
     return [...this.#added]
       .filter((other) => wordsOf(other).size <= 2 * size + 2 && keptShare(entry, other) >= KEPT_ELSEWHERE)
-      .filter((other) => keptLiterals(entry, other) >= KEPT_ELSEWHERE)
+      .filter((other) => keptLiterals(entry, other) >= KEPT_LITERALS)
       .sort((one, other) => distance(one) - distance(other))[0];
   }
 
@@ -110,6 +116,14 @@ class Pairing {
       .filter(({ values }) => values.length > 3)
       .reduce((sum, child) => sum + (this.#movedVersion(child) === undefined ? this.#movedSize(child) : child.values.length), 0);
   }
+}
+
+/** Returns the entries that only one of the lists has. Of equal entries, those with the same predecessor belong together. */
+function differing(before: readonly Entry[], after: readonly Entry[]): [Set<Entry>, Set<Entry>] {
+  const previous = new Map([before, after].flatMap((list) => list.map((entry, index) => [entry, list[index - 1]] as const)));
+  const keyInPlace = (entry: Entry) => `${keyOf(previous.get(entry) ?? entry)}\n${keyOf(entry)}`;
+  const [left, arrived] = [subtract(before, after, keyInPlace), subtract(after, before, keyInPlace)];
+  return [new Set(subtract(left, arrived, keyOf)), new Set(subtract(arrived, left, keyOf))];
 }
 
 function withDescendants(entries: readonly Entry[]): Entry[] {

@@ -110,7 +110,8 @@ class EntryReader {
 
   addComma(isInAssignment: boolean): void {
     const bracket = this.#lists.findLastIndex(({ within }) => within !== "");
-    if (bracket === -1 || (isInAssignment && this.#lists[bracket]?.within === "{")) return;
+    const isInStatement = isInAssignment || this.#innermost.open?.head[0] === "return";
+    if (bracket === -1 || (isInStatement && this.#lists[bracket]?.within === "{")) return;
     this.#lists.length = bracket + 1;
     const { open } = this.#innermost;
     if (open !== undefined) open.endsWithComma = true;
