@@ -40,7 +40,7 @@ export interface IncomingFiles {
   readonly remote: string | undefined;
 }
 
-/** Those changes of an update whose content is not in the repository. */
+/** The changes of an update whose content is not in the repository. */
 interface Wanted {
   readonly submodules: readonly TreeChange[];
   readonly pointers: readonly TreeChange[];

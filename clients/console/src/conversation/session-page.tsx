@@ -233,7 +233,7 @@ function Dock({ opened, view, isArchived, isForeign, agentType }: DockProps): JS
   const isWorking = view !== null && view.activeTurn !== null;
   const activity = sessions.value?.get(sessionId);
   const lastEscape = useRef(Number.NEGATIVE_INFINITY);
-  const stop = () => attempt(client.stopTurn({ sessionId, ...(view?.activeTurn && { turnId: view.activeTurn.turnId }) }));
+  const stop = () => attempt(client.stopTurn({ sessionId, ...(view?.activeTurn && { turnId: view.activeTurn.id }) }));
   useShortcuts({
     Escape: () => {
       if (!isWorking || !may("session:write")) return;

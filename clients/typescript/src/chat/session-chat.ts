@@ -164,7 +164,7 @@ export class SessionChat {
   async stop(): Promise<void> {
     const { activeTurn } = this.#state.view;
     if (this.#outgoing.size > 0) await this.#client.stopTurn({ sessionId: this.#sessionId });
-    else if (activeTurn !== null) await this.#client.stopTurn({ sessionId: this.#sessionId, turnId: activeTurn.turnId });
+    else if (activeTurn !== null) await this.#client.stopTurn({ sessionId: this.#sessionId, turnId: activeTurn.id });
   }
 
   /** Answers a question or permission request. Resolves when the state shows the answer. */

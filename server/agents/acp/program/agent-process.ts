@@ -24,7 +24,7 @@ interface AgentProcessOptions {
   readonly onErrorLine: (line: string) => boolean;
 }
 
-/** How the process of an agent has ended. */
+/** The end of the process of an agent. */
 interface ProcessEnd {
   /** The failure that has broken its stream; null if there was none. */
   readonly broken: TurnFailure | null;
