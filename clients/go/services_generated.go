@@ -1675,11 +1675,15 @@ func (s *LandingsService) Review(ctx context.Context, sessionID string, landingI
 	return fetch[*Landing](ctx, s.client, &call{route: "POST /api/v1/sessions/{sessionId}/landings/{landingId}/review", path: []any{sessionID, landingID}, body: body, statuses: []int{200}, mode: modeSlow, options: options})
 }
 
-// Retry lets a waiting or blocked landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
-// although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
+// Retry gives a landing the repository's present commands and time limit, and lets one that waits try again now. That approves no code. It
+// requires the same permissions as a new landing.
 //
-// Fails with `INVALID_STATE` unless the landing has `retryAt` or is held with the reason `blocked`, or if the repository has no test
-// command that it needs.
+// A landing that has `retryAt`, or is held as `blocked`, `setup_failed` or `not_run`, continues at once. Its tests and those of the base
+// run again, although their failures are remembered. Any other landing changes only if its commands or time limit differ. Its merge is
+// then tested again, after the end of a turn, review or fix command that is running. One that is held stays held.
+//
+// Fails with `INVALID_STATE` if the landing has ended, if its merge was sent, if it is held for another reason and has these commands
+// already, or if the repository has no test command that it needs.
 //
 // `POST /api/v1/sessions/{sessionId}/landings/{landingId}/retry`. Requires `session:write` and `session:read`.
 func (s *LandingsService) Retry(ctx context.Context, sessionID string, landingID string, options ...CallOption) (*Landing, error) {

@@ -6431,7 +6431,7 @@ export interface JournalData {
   "landing.held": LandingEntry;
   /** A landing has begun to wait for something other than its work. There is one entry for each cause. */
   "landing.waiting": LandingEntry;
-  /** Somebody has asked a waiting or blocked landing to run its tests again. */
+  /** Somebody has asked a landing to run its tests again, or has given it the repository's present commands. */
   "landing.retried": LandingEntry;
   /** A landing that was held for other tasks continues by itself, because they are landing again. */
   "landing.resumed": LandingEntry;

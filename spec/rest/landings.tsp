@@ -474,7 +474,7 @@ model LandingEntries {
   @withoutContent
   `landing.waiting`: LandingEntry;
 
-  /** Somebody has asked a waiting or blocked landing to run its tests again. */
+  /** Somebody has asked a landing to run its tests again, or has given it the repository's present commands. */
   @withoutContent
   `landing.retried`: LandingEntry;
 
@@ -626,13 +626,17 @@ interface Landings {
   review(@path sessionId: SessionId, @path landingId: LandingId, ...SlowRequest, @body body: LandingReview): Landing | InProgress | Problem;
 
   /**
-   * Lets a waiting or blocked landing try again now, with the repository's present commands and time limit. Its tests and those of the base run again,
-   * although their failures are remembered. That approves no code. It requires the same permissions as a new landing.
+   * Gives a landing the repository's present commands and time limit, and lets one that waits try again now. That approves no code. It
+   * requires the same permissions as a new landing.
    *
-   * Fails with `INVALID_STATE` unless the landing has `retryAt` or is held with the reason `blocked`, or if the repository has no test
-   * command that it needs.
+   * A landing that has `retryAt`, or is held as `blocked`, `setup_failed` or `not_run`, continues at once. Its tests and those of the base
+   * run again, although their failures are remembered. Any other landing changes only if its commands or time limit differ. Its merge is
+   * then tested again, after the end of a turn, review or fix command that is running. One that is held stays held.
+   *
+   * Fails with `INVALID_STATE` if the landing has ended, if its merge was sent, if it is held for another reason and has these commands
+   * already, or if the repository has no test command that it needs.
    */
-  @summary("Tests a waiting landing again")
+  @summary("Tests a landing again with the present commands")
   @post
   @route("/sessions/{sessionId}/landings/{landingId}/retry")
   @permission(Permission.sessionWrite, Permission.sessionRead)
@@ -673,6 +677,6 @@ enum LandingRules {
    */
   `REST-LANDING-4`,
 
-  /** If a landing is held with `limit` before any repair, rejecting, reviewing and retrying it fail with `INVALID_STATE`. */
+  /** If a landing is held with `limit` before any repair, rejecting, reviewing and retrying it with the same commands fail with `INVALID_STATE`. */
   `REST-LANDING-5`,
 }

@@ -6,6 +6,7 @@ import type {
   Entry,
   FailedBase,
   LandedWork,
+  LandingSettings,
   Offer,
   Repair,
   StoredLanding,
@@ -37,7 +38,7 @@ export type LandingEvent = Facts &
         readonly comment: string;
         readonly discardId?: string | undefined;
       }
-    | { readonly type: "retried"; readonly settings: Pick<Approval, "tests" | "fixCommand"> }
+    | { readonly type: "retried"; readonly settings: LandingSettings }
     | {
         readonly type: "tasks_checked";
         /** The sessions that have not landed yet, and those of the same repository that have landed since the last check. */

@@ -7,6 +7,8 @@ import { type Candidate, hasEnded, type StoredLanding } from "./stored-landing.t
 const workOf = (head: string) => ({ head, checkpoint: head, files: head });
 const usageOf = (credits: string) => ({ inputTokens: 1, outputTokens: 1, credits });
 const REPAIR = { summary: "Tests fail.", prompt: "Fix." };
+const CORRECTED = { tests: { command: "corrected", paths: null, timeLimitMs: null, setupCommand: null }, fixCommand: "fix" };
+const RETRY = { type: "retried", settings: CORRECTED } as const;
 const STOP = { type: "stop_requested", message: "Stopped.", stopsTurn: true } as const;
 
 function begin(way: StoredLanding["way"] = "folder", chosen: Partial<StoredLanding["options"]> = {}, command: string | null = "test") {
@@ -38,6 +40,7 @@ function success(landing: StoredLanding, base = 0): LandingEvent {
     queue: { type: "admitted" },
     wait: { type: "resumed", cause: "time" },
     prepare: prepared(landing, base),
+    fix: { type: "fixed" },
     test: { type: "tests_passed" },
     repair: { type: "repaired", work: workOf(`repair ${step}`), tree: `repair ${step}` },
     push: { type: "pushed", work, url: "url" },
@@ -70,6 +73,7 @@ function anyEvents(landing: StoredLanding, base: number): LandingEvent[] {
     { type: "needs_repair", repair: { ...REPAIR, mayWait: true } },
     { type: "requeued", hasConflicts: false },
     { type: "regrouped" },
+    RETRY,
     STOP,
   ];
 }
@@ -103,6 +107,7 @@ test("in any order of events, only tested work is merged, stopped work is not, a
       landing = advance(before, event, now);
       const { phase, candidate, work, way } = landing;
       const isNew = landing.step !== before.step;
+      if (landing.approval.tests.command !== before.approval.tests.command) tested.clear();
       if (isNew && event.type === "tests_passed") tested.add(candidate?.tree);
       if (isNew && event.type === "pushed") pushedTree = candidate?.tree;
       if (isNew && event.type === "checks_passed") checked.set(work.head, pushedTree);
@@ -115,16 +120,17 @@ test("in any order of events, only tested work is merged, stopped work is not, a
         "changes after its end": hasEnded(before.phase) && isNew,
         "changes its phase within a step": phase !== before.phase && !isNew,
         "merges untested files":
-          isSending && !(start.approval.tests.command ? tested.has(candidate?.tree) : checked.get(work.head) === candidate?.tree),
+          isSending && !(landing.approval.tests.command ? tested.has(candidate?.tree) : checked.get(work.head) === candidate?.tree),
         "merges without checks": isSending && way === "pull_request" && !checked.has(work.head),
         "merges outside of the lane":
           isSending && (!before.isSent || way === "pull_request") && !landing.hasLane && !landing.pushed?.usesQueue,
         "merges stopped work": isSending && (isStopped || start.options.stopBeforeMerge),
         "continues after a stop": isStopped && !hasEnded(phase) && !landing.isSent,
         "reports a stop that may be too late": event === STOP && before.isSent && hasEnded(phase),
-        "blocks the lane": landing.hasLane && !["prepare", "test", "merge"].includes(phase),
+        "blocks the lane": landing.hasLane && !["prepare", "fix", "test", "merge"].includes(phase),
         "exceeds its rounds": turns > start.options.maxRounds,
-        "leaves a hold by itself": before.phase === "held" && isNew && event !== STOP && event.type !== "approved",
+        "leaves a hold by itself": before.phase === "held" && isNew && event !== STOP && event !== RETRY && event.type !== "approved",
+        "ignores corrected commands": isSending && landing.newSettings !== undefined,
         "stalls silently": (phase === "held" || landing.waiting !== undefined) && landing.message === undefined,
       }).find(([, isBroken]) => isBroken);
       if (broken) throw new Error(`The landing ${broken[0]}.`);
@@ -209,4 +215,31 @@ test("a full disk uses no round, and holds only a repair that has met it", () =>
   ];
   const outcomes = [run(begin(), "prepare", full), run(repairing, full), run(repairing, { type: "spent", usage: undefined }, full)];
   expect(outcomes).toMatchObject([{ phase: "wait" }, { phase: "repair", step: repairing.step }, { phase: "held" }]);
+});
+
+test.for(["queue", "prepare", "test", "push", "watch", "merge"] as const)("corrected commands in the phase %s test the merge", (phase) => {
+  const before = run(begin(phase === "push" || phase === "watch" ? "pull_request" : "folder"), phase);
+  const retried = run(before, RETRY);
+  const testing = run(retried, "test");
+  expect(retried.step === before.step).toBe(phase === "prepare" || phase === "push");
+  expect(testing).toMatchObject({ phase: "test", message: "Running corrected", approval: CORRECTED });
+  expect(run(testing, RETRY)).toEqual(testing);
+});
+
+test("corrected commands interrupt no repair, skip no decision, and come too late for a merge that was sent", () => {
+  const repairing = run(begin(), "test", { type: "needs_repair", repair: REPAIR });
+  expect(run(repairing, RETRY)).toMatchObject({ phase: "repair", step: repairing.step });
+  expect(run(repairing, RETRY, "test")).toMatchObject({ round: 1, approval: CORRECTED });
+  const heldFor = (reason: "unread" | "not_run") => run(begin(), "test", { type: "held", reason, message: "Held." }, RETRY);
+  expect([heldFor("unread"), heldFor("not_run")]).toMatchObject(["held", "queue"].map((phase) => ({ phase, approval: CORRECTED })));
+  const sent = run(begin(), "merge", { type: "sending" });
+  expect(run(sent, RETRY)).toEqual(sent);
+});
+
+test("a failure of the former commands uses no round, and keeps a landing out of no batch", () => {
+  const fixing = run(begin(), RETRY, "test", { type: "needs_repair", repair: REPAIR });
+  const again = { type: "retried", settings: { ...CORRECTED, fixCommand: "other" } } as const;
+  expect([fixing, run(fixing, again, { type: "fixed" })]).toMatchObject([{ phase: "fix" }, { phase: "prepare", round: 0 }]);
+  const deferred = run(begin(), "test", { type: "needs_repair", repair: { ...REPAIR, mayWait: true } });
+  expect([deferred, run(deferred, RETRY)].map(({ deferredAt }) => deferredAt)).toEqual([0, undefined]);
 });

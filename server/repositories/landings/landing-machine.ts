@@ -6,11 +6,14 @@ import { abbreviatedPaths } from "../git-commands.ts";
 import type { LandingEvent, Note } from "./landing-events.ts";
 import { DEFAULT_WAIT, delay, enter, hold, isSameDelay, needsLane, note, restart, wait } from "./landing-phases.ts";
 import { testingMessage } from "./landing-queue.ts";
+import { completesStep, hasSettings, isStalled, restartsWithSettings, retryProblem } from "./landing-settings.ts";
 import {
   type Approval,
   authorOfNewCode,
   candidateOf,
   clearedOf,
+  hasEnded,
+  type LandingSettings,
   type Phase,
   type Postponed,
   type Repair,
@@ -27,7 +30,7 @@ const WORKING: readonly Phase[] = ["work", "await_review", "wait", "review", "pr
 const PHASES: Partial<Record<LandingEvent["type"], readonly Phase[]>> = {
   approved: ["held"],
   rejected: ["held"],
-  retried: ["wait", "held"],
+  retried: [...WORKING, "await_tasks", "queue", "held"],
   tasks_checked: ["await_tasks", "held"],
   held: [...WORKING, "await_tasks"],
   base_lacks: ["work", "prepare"],
@@ -100,6 +103,7 @@ export function advance(before: StoredLanding, event: LandingEvent, now: number)
   if (event.findings !== undefined) landing.findings = event.findings;
   if (event.addedUsage !== undefined) landing.usage = landing.usage ? addUsage(landing.usage, event.addedUsage) : event.addedUsage;
   apply(landing, event);
+  if (landing.step !== before.step || !completesStep(landing)) takeNewSettings(landing);
   return landing;
 }
 
@@ -117,9 +121,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
       reject(landing, event);
       break;
     case "retried":
-      Object.assign(landing, { approval: { ...landing.approval, ...event.settings }, testedTree: undefined });
-      note(landing, { kind: "rerun", text: "The tests run again on request." });
-      askAgain(landing);
+      retry(landing, event.settings);
       break;
     case "tasks_checked":
       followTasks(landing, event);
@@ -265,6 +267,7 @@ function apply(landing: StoredLanding, event: LandingEvent): void {
 function approve(landing: StoredLanding, approval: Approval): void {
   const { head, checkpoint, files, isInAdvance } = approval;
   forgetObstacle(landing);
+  landing.newSettings = undefined;
   if (isInAdvance) {
     Object.assign(landing, { approval, isTaskDue: true });
     resume(landing, { kind: "approved", text: "The work is approved in advance." });
@@ -307,6 +310,26 @@ function resume(landing: StoredLanding, decision: Note): void {
   changePushed(landing, { result: "outdated" });
   note(landing, decision);
   askAgain(landing);
+}
+
+/** A landing that is under way with the same commands has nothing to repeat. */
+function retry(landing: StoredLanding, settings: LandingSettings): void {
+  const isSame = hasSettings(landing, settings);
+  if (retryProblem(landing, settings) !== undefined || (isSame && !isStalled(landing))) return;
+  landing.newSettings = settings;
+  note(landing, { kind: "rerun", text: isSame ? "The tests run again on request." : "The repository's present commands are approved." });
+  // A failure of the former commands must not keep it out of batches.
+  if (!isSame) landing.deferredAt = undefined;
+}
+
+/** No result of the former commands counts. */
+function takeNewSettings(landing: StoredLanding): void {
+  const { newSettings, approval, phase } = landing;
+  if (newSettings === undefined || hasEnded(phase)) return;
+  const { tests, fixCommand } = newSettings;
+  Object.assign(landing, { approval: { ...approval, tests, fixCommand }, newSettings: undefined });
+  Object.assign(landing, { testedTree: undefined, fixTried: undefined });
+  if (restartsWithSettings(landing)) askAgain(landing);
 }
 
 /** A person who continues a landing gets new test runs, and is notified of a lasting cause again. */
@@ -440,7 +463,8 @@ function endFix(landing: StoredLanding, { work, isCleared, unread }: LandingEven
     if (isCleared && !landing.approval.isInAdvance) landing.cleared = work.head;
     candidateOf(landing).unread = undefined;
     restart(landing);
-  } else if (landing.postponed !== undefined) withoutFix(landing, landing.postponed);
+  } else if (landing.newSettings !== undefined) restart(landing);
+  else if (landing.postponed !== undefined) withoutFix(landing, landing.postponed);
   else if (unread?.paths.length === 0) clearWork(landing);
   else {
     if (unread !== undefined) candidateOf(landing).unread = unread;

@@ -69,6 +69,8 @@ export const ANNOUNCE_JOB: JobType<{ sessionId: string; landing: LandingStatus }
 
 const DECISIONS = ["approved", "rejected", "reviewer_chosen", "retried"] as const;
 
+type EntryName = (typeof DECISIONS)[number] | "created" | "resumed" | "waiting" | "held" | "landed" | "ready" | "stopped";
+
 /** Stores landings. Each change is committed together with the jobs that follow from it. */
 export class LandingStore {
   readonly #context: Pick<ModuleContext, "storage" | "now">;
@@ -214,7 +216,7 @@ function valuesOf(landing: StoredLanding): SqlValue[] {
 function consequences(before: StoredLanding | null, after: StoredLanding, { actor, also }: Cause, event?: LandingEvent): Statement[] {
   const { sessionId, step, phase } = after;
   const [queue, landing, isNewStep] = [queueOf(after), statusOf(after), step !== before?.step];
-  const statements = [...(also?.(after, before) ?? []), ...(isNewStep ? entriesOf(before, after, actor, event) : [])];
+  const statements = [...(also?.(after, before) ?? []), ...entriesOf(before, after, actor, event)];
   if (!isDeepStrictEqual(landing, before && statusOf(before))) {
     statements.push(...addJob({ type: ANNOUNCE_JOB, input: { sessionId, landing }, lane: `landings/${sessionId}` }));
   }
@@ -240,20 +242,25 @@ function queueConsequences(before: StoredLanding, after: StoredLanding, event: L
   ];
 }
 
+function entryNames(before: StoredLanding | null, after: StoredLanding, event: LandingEvent | undefined): readonly EntryName[] {
+  const { phase, step, delay } = after;
+  // The last entry of a session shows whether its landing is held.
+  if (step === before?.step) return event?.type !== "retried" ? [] : phase === "held" ? ["retried", "held"] : ["retried"];
+  if (phase === "held" || phase === "landed" || phase === "ready" || phase === "stopped") return [phase];
+  if (phase === "wait" && delay?.count === 0) return ["waiting"];
+  if (event === undefined) return ["created"];
+  return before?.phase === "held" && event.type === "tasks_checked" ? ["resumed"] : DECISIONS.filter((each) => each === event.type);
+}
+
 /** The subject of an entry is the session, so that it is as private as that is. */
 function entriesOf(before: StoredLanding | null, after: StoredLanding, actor: Actor, event: LandingEvent | undefined): Statement[] {
-  const { id: landingId, sessionId, phase, reason, approval } = after;
-  const isResult = phase === "held" || phase === "landed" || phase === "ready" || phase === "stopped";
-  const isResumed = before?.phase === "held" && event?.type === "tasks_checked";
-  const decision = event === undefined ? "created" : isResumed ? "resumed" : DECISIONS.find((each) => each === event.type);
-  const name = isResult ? phase : phase === "wait" && after.delay?.count === 0 ? "waiting" : decision;
-  if (name === undefined) return [];
-  const type = `landing.${name}` as const;
+  const { id: landingId, sessionId, reason, approval } = after;
   const audited = (landing: StoredLanding) => ({
     state: statusOf(landing).state,
     base: landing.base,
     commit: landing.commit ?? landing.work.head,
   });
   const data = { landingId, approvedBy: approval.requester.userId, ...omitUndefined({ reason }) };
-  return [eventEntry(actor, { type, subject: `sessions/${sessionId}`, data, before: before && audited(before), after: audited(after) })];
+  const entry = { subject: `sessions/${sessionId}`, data, before: before && audited(before), after: audited(after) };
+  return entryNames(before, after, event).map((name) => eventEntry(actor, { type: `landing.${name}` as const, ...entry }));
 }

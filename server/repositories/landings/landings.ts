@@ -21,6 +21,7 @@ import { expectRegistered, repositoryRemoved } from "../remotes/removed-reposito
 import { readTestSettings } from "../test-runs/test-settings.ts";
 import { beginLanding } from "./landing-machine.ts";
 import { type LandingParts, requireMerger } from "./landing-parts.ts";
+import { hasSettings, retryProblem } from "./landing-settings.ts";
 import type { Cause } from "./landing-store.ts";
 import { LandingWorkspace } from "./landing-workspace.ts";
 import { expectRepairsRead, hasUnclearedRepair, undoRepairs } from "./leftover-repairs.ts";
@@ -29,6 +30,7 @@ import {
   checkLandingOptions,
   hasEnded,
   type LandingRequest,
+  type LandingSettings,
   type StoredLanding,
   statusOf,
   type Work,
@@ -164,14 +166,13 @@ export class Landings {
   retry(call: SessionCall, landingId: string, cause: Cause): Promise<StoredLanding> {
     return this.#approving(call.session, async () => {
       const before = await this.find(call, landingId);
-      const notWaiting = new GatewayError("INVALID_STATE", "The landing is not waiting. To test a held one again, approve it.");
-      if (before.phase === "await_tasks")
-        throw new GatewayError("INVALID_STATE", "The landing waits for other tasks, so it has nothing to test yet.");
-      if (before.phase !== "wait" && before.reason !== "blocked") throw notWaiting;
       await this.#admit(call, before);
-      const key = { tenantId: call.membership.tenantId, landingId, step: before.step };
-      const after = await this.#parts.store.apply(key, { type: "retried", settings: await this.#settingsFor(call, before) }, cause);
-      if (after === null) throw notWaiting;
+      const settings = await this.#settingsFor(call, before);
+      expectRetriable(before, settings);
+      // The key has no step, because the landing moves on meanwhile.
+      const key = { tenantId: call.membership.tenantId, landingId };
+      const after = found(await this.#parts.store.apply(key, { type: "retried", settings }, cause), "landing");
+      if (!hasSettings(after, settings)) expectRetriable(after, settings);
       return after;
     });
   }
@@ -292,10 +293,7 @@ export class Landings {
     return requester;
   }
 
-  async #settingsFor(
-    { membership: { tenantId } }: SessionCall,
-    { repositoryId, way, options }: Terms,
-  ): Promise<Pick<Approval, "tests" | "fixCommand">> {
+  async #settingsFor({ membership: { tenantId } }: SessionCall, { repositoryId, way, options }: Terms): Promise<LandingSettings> {
     const { repositories } = this.#parts;
     const repository = await repositories.read(tenantId, repositoryId);
     if (repository === null) throw repositoryRemoved();
@@ -337,6 +335,12 @@ function checkTaskOptions(request: LandingRequest, isInAdvance: boolean): void {
   );
   if (unused !== undefined) throw invalidField(`/${unused}`, isInAdvance ? "is not allowed with a task" : "is only allowed with a task");
   if (request.task?.trim() === "") throw invalidField("/task", "must not be blank");
+}
+
+/** @throws GatewayError INVALID_STATE */
+function expectRetriable(landing: StoredLanding, settings: LandingSettings): void {
+  const problem = retryProblem(landing, settings);
+  if (problem !== undefined) throw new GatewayError("INVALID_STATE", problem);
 }
 
 function notHeld(): GatewayError {

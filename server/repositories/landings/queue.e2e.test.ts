@@ -192,6 +192,19 @@ test("a suite that exceeds its time limit is reported as that, and a retry takes
   expect(await api.until(id)).toMatchObject({ state: "landed" });
 });
 
+test("a retry gives corrected commands to a running and a queued landing, which then share a run", async () => {
+  const { repositoryId, testCommand, gates, runs, ...api } = await start();
+  const ids = await api.approve({ a: "", b: "", c: "" });
+  await api.call("PATCH", `/repositories/${repositoryId}`, { testCommand: `touch task-x; ${testCommand}` });
+  for (const id of ids.slice(0, 2).toReversed()) expect(await api.retry(id)).toMatchObject({ sessionId: id });
+  await expect.poll(runs, PATIENT).toEqual(["a", "abx"]);
+  gates.open("test");
+  expect(await api.ends(ids)).toMatchObject(ids.map(() => ({ state: "landed", repairs: 0 })));
+  // Nobody has approved the new command for the third one.
+  expect(await runs()).toEqual(["a", "abx", "abc"]);
+  expect((await api.call<{ items: unknown[] }>("GET", "/audit?type=landing.retried")).items).toHaveLength(2);
+});
+
 test("a batch at a server reveals no private session, and leaves out a member who has lost the right to merge", async () => {
   const [server, { gates, testCommand, runs }] = await Promise.all([GitServer.start(), createSuite()]);
   const catalogue = new AgentCatalogue(landingAgents({ outlivesGateway: false }));

@@ -71,6 +71,8 @@ export interface Approval extends Work {
   readonly base: string | undefined;
 }
 
+export type LandingSettings = Pick<Approval, "tests" | "fixCommand">;
+
 /** The work of an earlier session, which the base has to contain. */
 export interface LandedWork {
   readonly sessionId: string;
@@ -174,6 +176,8 @@ export interface StoredLanding extends Pick<Landing, "id" | "sessionId" | "repos
   readonly createdAt: number;
   options: Omit<LandingRequest, "tree" | "way" | "confirmUnread"> & { readonly commitMessage: string };
   approval: Approval;
+  /** The settings of a retry, until the present step has ended. They then replace those of the approval. */
+  newSettings?: LandingSettings | undefined;
   work: Work;
   /** Whether the phase `work` has yet to succeed. */
   isTaskDue?: boolean | undefined;

@@ -27,7 +27,9 @@ test("a task starts on the landed code of those before it, also of another repos
   expect(await api.latest(first)).not.toHaveProperty("message");
   expect(await api.until(other)).toMatchObject({ state: "landed", isUnread: true });
   await expect.poll(() => api.latest(second)).toMatchObject({ waitsFor: first, message: `It waits for ${first.slice(0, 8)}.` });
-  expect(await api.retry(second)).toMatchObject({ code: "INVALID_STATE" });
+  await api.call("PATCH", `/repositories/${api.repositoryId}`, { testTimeLimitMs: 500_000 });
+  expect(await api.retry(second)).toMatchObject({ state: "waiting", waitsFor: first });
+  expect(await api.call("GET", "/audit?type=landing.retried")).toMatchObject({ items: [{ subject: `sessions/${second}` }] });
   gates.open("first");
 
   expect(await api.until(second)).toMatchObject({ state: "landed", reviewer: "reviewer" });
