@@ -130,7 +130,7 @@ export const COMMANDS = [
   }),
   command({
     name: "landings retry",
-    about: "let a waiting or blocked landing run its tests and those of the base again now",
+    about: "let a waiting or blocked landing try again now, or give any landing the repository's present commands",
     example: "diminuendo landings retry $ID",
     arguments: [SESSION],
     options: { "no-wait": APPROVAL["no-wait"] },
