@@ -57,6 +57,7 @@ export interface SessionParts {
   storeFiles: StoreFiles;
   list: SessionList;
   records: SessionRecords;
+  hooks: Pick<SessionHooks, "hasLimitedLanding">;
   activity: ActivityFeed;
   launchSettings: LaunchSettings;
   mcpStore: McpServerStore;

@@ -18,7 +18,6 @@ import { audienceOf } from "../log/broadcaster.ts";
 import type { McpServers } from "../mcp/mcp-servers.ts";
 import { persisted } from "../restoring/persisted.ts";
 import type { SessionCall } from "../session-call.ts";
-import type { SessionHooks } from "../session-hooks.ts";
 import type { SessionParts } from "../session-parts.ts";
 import { toSession } from "../session-record.ts";
 import type { SideQuestions } from "./background/side-questions.ts";
@@ -31,9 +30,11 @@ const TAKE_OVER_NOTE =
 
 export interface ConversationsServiceOptions
   extends Pick<ModuleContext, "storage">,
-    Pick<SessionParts, "catalogues" | "sandboxPolicy" | "hosts" | "approvers" | "podium" | "placement" | "broadcaster" | "activity">,
+    Pick<
+      SessionParts,
+      "catalogues" | "sandboxPolicy" | "hosts" | "approvers" | "podium" | "placement" | "broadcaster" | "activity" | "hooks"
+    >,
     Pick<SessionsServiceOptions, "defaultsOf"> {
-  readonly hooks: Pick<SessionHooks, "hasLimitedLanding">;
   readonly copies: Pick<CopyRemover, "after">;
   readonly mcpServers: Pick<McpServers, "checkAgent">;
   readonly questions: Pick<SideQuestions, "ask">;
