@@ -120,7 +120,7 @@ export const SQLITE_EXCEPTIONS: readonly Exception[] = [
     statements: ["server/repositories/landings/repair-history.ts: FROM events", "server/repositories/landings/fork-point.ts: FROM events"],
   },
   {
-    reason: "Runs only for a landing with conflicts, and reads the last thousand landings.",
+    reason: "Runs only for a landing that needs a merge, and reads the last thousand landings.",
     statements: ["server/repositories/landings/steps/relatives.ts: FROM landings"],
   },
   {

@@ -11,6 +11,7 @@ import { blockerOf, mayShareRun, type Queue, readyIn } from "../landing-queue.ts
 import type { Candidate, Member, Offer, StoredLanding } from "../stored-landing.ts";
 import { TestMemory, type TreeResult } from "../test-memory.ts";
 import { copyWork } from "./earlier-work.ts";
+import { hasForks, mayRepeatWork } from "./relatives.ts";
 import type { Step } from "./step.ts";
 
 /** Maximum number of landings in a batch. */
@@ -63,6 +64,7 @@ async function* merged(step: Step, { base, tree: first, conditions }: Candidate,
   let [tip, tree] = [await commit(first, base.commit, step.landing.work.head), first];
   const heads = others.map(({ work }) => work.head);
   const [known, isContained] = [await resolveRevisions(store.git, heads), new Map([[base.commit, true as boolean | null]])];
+  const [mayBeRelated, landingIds] = [await hasForks(step), [step.landing.id]];
   for (const [index, other] of others.entries()) {
     const checked = other.offer?.base ?? base.commit;
     if (!isContained.has(checked)) isContained.set(checked, await isAncestor(store.git, checked, base.commit).catch(nullIfGitFails));
@@ -76,6 +78,8 @@ async function* merged(step: Step, { base, tree: first, conditions }: Candidate,
     // No member changes a `.gitattributes`.
     const result = await mergeTree(store, tip, other.work.head, first);
     if (!result.isClean || result.tree === tree) continue;
+    if (mayBeRelated && (await mayRepeatWork(step, other, { base: base.commit, landingIds, tip }))) continue;
+    landingIds.push(other.id);
     [tip, tree] = [await commit(result.tree, tip, other.work.head), result.tree];
     yield { landingId: other.id, sessionId: other.sessionId, step: other.step, head: other.work.head, tree };
   }

@@ -38,13 +38,14 @@ export async function prepare(step: Step): Promise<LandingEvent> {
   await expectEarlierWork(step, base);
   await parts.outgoing.check(key.tenantId, session, { commit: work.head, known: [base.commit], isForBase: true, signal });
   // A pull request gets the base merged into its branch. Otherwise the work is merged into the base.
-  const merge = (head: string) =>
-    landing.way === "pull_request" ? mergeTree(store, head, base.commit) : mergeTree(store, base.commit, head);
+  const sides = (head: string): [string, string] => (landing.way === "pull_request" ? [head, base.commit] : [base.commit, head]);
+  const merge = (head: string) => mergeTree(store, ...sides(head));
   const plain: MergedTree = shared === base.commit ? { tree: last.tree, isClean: true, conflicts: [], stages: [] } : await merge(work.head);
   const { tree, isClean, conflicts } = plain;
   const candidate = { base, baseTree: await treeOf(store.git, base.commit), tree, conditions: await conditionsOf(step) };
   // An offer for a batch changes nothing.
-  const resolved = landing.phase === "queue" ? null : await mergeFromForkPoint(step, candidate, plain);
+  const staysPlain = landing.phase === "queue" || shared === base.commit;
+  const resolved = staysPlain ? null : await mergeFromForkPoint(step, candidate, plain, sides(work.head));
   const isInBase = resolved === candidate.baseTree && work.head === approval.head;
   const fixed = resolved === null || isInBase ? null : await commitFromForkPoint(step, candidate, plain, resolved);
   if (fixed !== null) return fixed;

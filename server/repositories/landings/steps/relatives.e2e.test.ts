@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { sh } from "../../deliveries/testing/test-review.ts";
+import { createGates } from "../testing/gates.ts";
 import { SHOP, startLanding } from "../testing/test-landings.ts";
 
 test("a session does not conflict with its own work that a relative has landed, unless it was rewound", async () => {
@@ -31,4 +32,40 @@ test("a session does not conflict with its own work that a relative has landed, 
   await edit(rewound, "s/a/draft/");
   for (const id of [rival, rewound])
     expect(await land(id)).toMatchObject({ state: "held", message: expect.stringContaining("conflicted") });
+});
+
+/** Returns two unrelated sessions, a session and its fork. Each adds a line to a file with `merge=union`, and the last two share `1`. */
+async function startUnion() {
+  const gates = await createGates();
+  const api = await startLanding({ ".gitattributes": "log merge=union\n", log: "0\n" }, { testCommand: gates.at("test") });
+  const [first, second, parent] = [await api.work("echo 2 >> log"), await api.work("echo 3 >> log"), await api.work("echo 1 >> log")];
+  const { id: fork } = await api.post(`/sessions/${parent}/fork`, {});
+  await api.post("/turns", { sessionId: fork, text: "echo 4 >> log" });
+  return { ...api, gates, first, second, parent, fork, lines: () => sh(api.folder, "git show main:log | xargs") };
+}
+
+test("a line that relatives share in a file with merge=union lands once", async () => {
+  const { first, second, parent, fork, ...api } = await startUnion();
+  for (const id of [first, second, parent, fork]) {
+    await api.land(id, { maxRounds: 0 });
+    const { state, steps } = await api.until(id);
+    expect([state, steps.some(({ kind }) => kind === "fixed")]).toEqual(["landed", id === fork]);
+  }
+  expect(await api.lines()).toBe("0 2 3 1 4");
+});
+
+test.for([
+  { relative: "is in the batch", order: ["first", "second", "parent", "fork"], lines: "0 1 2 3 4" },
+  { relative: "has landed", order: ["parent", "second", "fork", "last"], lines: "0 1 2 3 4 5" },
+] as const)("a batch leaves out a landing that would repeat a line of a relative that $relative", async ({ order, lines }) => {
+  const { gates, ...api } = await startUnion();
+  const ids = { ...api, last: await api.work("echo 5 >> log") };
+  if (order[0] !== "first") await api.land(api.first).then(() => api.until(api.first));
+  gates.close("test");
+  for (const name of order) await api.land(ids[name], { maxRounds: 0 }).then(() => gates.reached("test"));
+  gates.open("test");
+  const landings = await Promise.all(order.map((name) => api.until(ids[name])));
+  expect((await api.lines()).split(" ").sort().join(" ")).toBe(lines);
+  const together = order.filter((_, at) => landings[at]?.steps.some(({ text }) => text.includes("for 2 landings together")));
+  expect(together).toEqual(order.slice(1).filter((name) => name !== "fork"));
 });
