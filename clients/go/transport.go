@@ -16,7 +16,7 @@ import (
 const (
 	progressType    = "application/vnd.diminuendo.progress+json"
 	eventStreamType = "text/event-stream"
-	userAgent       = "diminuendo-go/0.4.0"
+	userAgent       = "diminuendo-go/0.5.0"
 	warnAfter       = 5 * time.Second
 )
 

@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>diminuendo</groupId>
   <artifactId>diminuendo-sdk</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <description>Client of the Diminuendo gateway's REST API and server-sent events.</description>
   <licenses>
     <license>

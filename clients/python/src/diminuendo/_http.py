@@ -8,7 +8,7 @@ from collections.abc import AsyncGenerator
 
 import httpx
 
-USER_AGENT = "diminuendo-python/0.4.0"
+USER_AGENT = "diminuendo-python/0.5.0"
 
 
 class HttpClients:

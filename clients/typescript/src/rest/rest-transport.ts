@@ -303,7 +303,7 @@ export class RestTransport implements RestCaller {
     const token = await this.#tokenWithin(signal);
     if (token !== undefined) authorize(headers, token);
     // In a page or a web worker, this header would need a preflight request.
-    if (globalThis.location === undefined) headers.set("user-agent", "diminuendo-typescript/0.4.0");
+    if (globalThis.location === undefined) headers.set("user-agent", "diminuendo-typescript/0.5.0");
     const warnAfterMs = Math.min(WARN_AFTER_MS + expectedMs(request), MAX_TIMER_MS);
     const warning = setTimeout(() => this.firstContact.warn("Nothing was received."), warnAfterMs);
     try {

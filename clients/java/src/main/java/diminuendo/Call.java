@@ -56,7 +56,7 @@ final class Call {
     this.target = path;
     this.mode = mode;
     this.statuses = statuses;
-    header("User-Agent", "diminuendo-java/0.4.0");
+    header("User-Agent", "diminuendo-java/0.5.0");
     if (mode != Mode.PLAIN) {
       header(IDEMPOTENCY_KEY, UUID.randomUUID());
     }
