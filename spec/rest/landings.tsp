@@ -636,7 +636,7 @@ interface Landings {
    * Fails with `INVALID_STATE` if the landing has ended, if its merge was sent, if it is held for another reason and has these commands
    * already, or if the repository has no test command that it needs.
    */
-  @summary("Tests a landing again with the present commands")
+  @summary("Retries a landing")
   @post
   @route("/sessions/{sessionId}/landings/{landingId}/retry")
   @permission(Permission.sessionWrite, Permission.sessionRead)
