@@ -1,6 +1,7 @@
-import { mkdir, readdir } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { LIMITS } from "../../../generated/gateway/limits.ts";
+import { entriesBelow } from "../../core/util/files.ts";
 import {
   copyToWorkspace,
   moveToWorkspace,
@@ -175,7 +176,7 @@ async function copyCommits(clone: CloneTarget, place: GitPlace, prefix = "", dep
 /** Copies the content of Git LFS from a clone to a git directory of the workspace. */
 async function copyLargeFiles(root: string, workspace: string, gitFolder: string): Promise<void> {
   const objects = join(root, ".git/lfs/objects");
-  for (const entry of (await readdir(objects, { recursive: true, withFileTypes: true }).catch(nullIfMissing)) ?? []) {
+  for (const entry of (await entriesBelow(objects).catch(nullIfMissing)) ?? []) {
     const source = join(entry.parentPath, entry.name);
     const path = join(gitFolder, "lfs/objects", relative(objects, source));
     if (entry.isFile() && (await statWorkspaceEntry(workspace, path)) === null) await copyToWorkspace(workspace, path, source);

@@ -14,6 +14,7 @@ import { addUsage, costOf } from "../../sessions/api/background/turn-outcome.ts"
 import { upToDateQuery } from "../../sessions/history/history.ts";
 import { readLastMessage } from "../../sessions/history/turn-report.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
+import { isHeldPause } from "../../sessions/state/pause.ts";
 import { correctionPrompt, promptWithSchema } from "../../sessions/structured-output/prompts.ts";
 import { CheckpointDiff } from "../test-runs/checkpoint-diff.ts";
 import { testPathMatcher } from "../test-runs/verdicts/test-paths.ts";
@@ -79,7 +80,7 @@ export async function askReviewer(parts: ReviewParts, reviewer: SessionRuntime, 
           const { pause } = reviewer.state;
           changed.state = isWaiting ? "waiting" : "reviewing";
           if (pause === null) delete changed.pause;
-          else changed.pause = { resumes: pause.shown.resumesAt !== undefined };
+          else changed.pause = { resumes: !isHeldPause(pause.shown) };
         }),
     });
   const { usage, apply } = await (review.repairStep === key.step ? repairTests : askForFindings)(parts, review, reviewer, runTurn);

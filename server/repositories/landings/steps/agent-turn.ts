@@ -8,6 +8,7 @@ import { costOf } from "../../../sessions/api/background/turn-outcome.ts";
 import { upToDateQuery } from "../../../sessions/history/history.ts";
 import { readLastMessage } from "../../../sessions/history/turn-report.ts";
 import type { SessionCall } from "../../../sessions/session-call.ts";
+import { isHeldPause } from "../../../sessions/state/pause.ts";
 import type { SessionState } from "../../../sessions/state/session-state.ts";
 import { abbreviatedPaths } from "../../git-commands.ts";
 import { costLimit } from "../landing-machine.ts";
@@ -73,7 +74,7 @@ function turnOf({ phase }: StoredLanding) {
 function waitingMessage(name: string, { requests, pause }: SessionState): string | undefined {
   if (requests.size > 0) return "The agent waits for an answer in its session.";
   if (pause === null) return undefined;
-  if (pause.shown.resumesAt !== undefined) return `${name} waits until the agent's usage limit is reset.`;
+  if (!isHeldPause(pause.shown)) return `${name} waits until the agent's usage limit is reset.`;
   return `${name} is paused until you continue its session, because ${PAUSE_CAUSES[pause.shown.reason]}.`;
 }
 
