@@ -28,7 +28,10 @@ export async function startTurn(tenant: FixtureTenant, fields: Record<string, un
   return { client, sessionId, turnId, turn, workspace, end };
 }
 
-const running = onceIfKept(async (tenant) => ({ path: { sessionId: (await startTurn(tenant)).sessionId } }));
+const running = onceIfKept(async (tenant) => {
+  const { sessionId, turnId } = await startTurn(tenant);
+  return { path: { sessionId, turnId } };
+});
 
 async function asking(tenant: FixtureTenant) {
   const { client, sessionId, turn } = await startTurn(tenant);
