@@ -109,7 +109,10 @@ export interface KnownAgent {
   readonly readsResources?: boolean;
   /** Whether it takes guidance during a tool call. Other agents may kill their command, or stop reporting its output. */
   readonly takesGuidanceDuringCalls?: boolean;
-  /** Fields of the notification with which it reports that a prompt or a piece of guidance goes to its model. */
+  /**
+   * Fields of the notification with which it reports that a prompt or a piece of guidance goes to its model. An earlier
+   * cancellation would discard it.
+   */
   readonly inputNotification?: object;
   /** Oldest version that is known to restart a running request to its model for guidance, instead of waiting for the end of the step. */
   readonly readsGuidanceAtOnceSince?: string;
@@ -449,6 +452,7 @@ const KNOWN_AGENTS: readonly KnownAgent[] = [
     commandVariable: "COPILOT_AGENT_SESSION_ID",
     // Its only method needs a terminal.
     signIn: { methods: [] },
+    inputNotification: { params: { update: { sessionUpdate: "usage_update" } } },
     failurePrefix: "Error: ",
     statusMessage: /^(Info|Warning): \S/,
     home: {

@@ -1,4 +1,5 @@
 import { type ClientConnection, type ContentBlock, methods, type PromptResponse } from "@agentclientprotocol/sdk";
+import { startTimeout } from "../../../packages/async/timeout.ts";
 import { safeMessage } from "../../core/security/error-message.ts";
 import { fieldsOf, hasFields, isRecord } from "../../core/util/objects.ts";
 import type { KnownAgent } from "../known-agents.ts";
@@ -27,6 +28,8 @@ const LOST_SESSION: TurnOutcome = {
 const MAX_KEY_REJECTIONS = 3;
 /** Maximum length of an error message to keep, in UTF-16 units. */
 const MAX_FAILURE_REASON_UNITS = 4096;
+/** Time after a prompt for which its cancellation waits for the agent's `inputNotification`, in ms. Less than `agentStopTimeout`. */
+const INPUT_MS = 3000;
 
 export interface AgentPromptsOptions {
   readonly connection: ClientConnection;
@@ -45,6 +48,8 @@ export class AgentPrompts {
   #isPrompted = false;
   #keyError: KeyError | null = null;
   #hasLostSession = false;
+  /** The running prompt, until the agent reports that its model gets it. A cancellation before that would discard the prompt. */
+  #unreported: { isCancelled: boolean; readonly stopTimeout: () => void } | null = null;
 
   constructor(options: AgentPromptsOptions) {
     this.#options = options;
@@ -93,14 +98,18 @@ export class AgentPrompts {
 
   /** Sends a prompt and returns the agent's response. Read `failure` afterwards. */
   async prompt(turn: AcpTurn, prompt: ContentBlock[]): Promise<unknown> {
-    const { connection, authentication, sessionId } = this.#options;
+    const { connection, authentication, sessionId, known } = this.#options;
     try {
       return await authentication.runPrompt(async () => {
         if (turn.isCancelled) return CANCELLED_RESPONSE;
         this.#isPrompted = true;
         this.#keyError = null;
         this.#options.failure.reset();
-        const response = await connection.agent.request(methods.agent.session.prompt, { sessionId: sessionId(), prompt });
+        if (known()?.inputNotification !== undefined)
+          this.#unreported = { isCancelled: false, stopTimeout: startTimeout(INPUT_MS, () => this.#sendDelayedCancel()) };
+        const response = await connection.agent
+          .request(methods.agent.session.prompt, { sessionId: sessionId(), prompt })
+          .finally(() => this.#endDelay());
         if (this.#isPrompted) this.#options.failure.answered(response);
         return response;
       });
@@ -144,7 +153,23 @@ export class AgentPrompts {
   /** Cancels the agent's work, even if no prompt is running. */
   cancelAny(): void {
     this.#isPrompted = false;
-    this.cancelSession(this.#options.sessionId());
+    if (this.#unreported === null) this.cancelSession(this.#options.sessionId());
+    else this.#unreported.isCancelled = true;
+  }
+
+  /** Handles a notification of the agent. */
+  notified(notification: { method: string; params: unknown }): void {
+    if (this.#unreported !== null && hasFields(notification, this.#options.known()?.inputNotification ?? {})) this.#sendDelayedCancel();
+  }
+
+  #sendDelayedCancel(): void {
+    if (this.#unreported?.isCancelled) this.cancelSession(this.#options.sessionId());
+    this.#endDelay();
+  }
+
+  #endDelay(): void {
+    this.#unreported?.stopTimeout();
+    this.#unreported = null;
   }
 
   /** Cancels the work in the agent's session, or in that of a sub-agent. */

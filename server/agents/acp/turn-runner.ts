@@ -87,6 +87,7 @@ export class TurnRunner {
 
   /** Follows the notifications of the agent, which show when its model reads guidance. */
   notified(notification: { method: string; params: unknown }, known: KnownAgent | undefined): void {
+    this.#prompts.notified(notification);
     const turn = this.#steerable;
     if (turn !== null) this.#steering.unread.notified(notification, known, () => turn.isCancelled || turn.mapper.hasOpenToolCalls);
   }
