@@ -7467,6 +7467,8 @@ type Landing struct {
 	Reviewer *string `json:"reviewer,omitzero"`
 	// True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none.
 	LacksFixCommand *bool `json:"lacksFixCommand,omitzero"`
+	// True if a retry lets it continue at once: it has `retryAt`, or is held as `blocked`, `setup_failed` or `not_run`.
+	ContinuesOnRetry *bool `json:"continuesOnRetry,omitzero"`
 	// True if it is not held, but cannot continue without a person. Its agent or reviewer waits for an answer, its pull request for a review,
 	// or an earlier task is held or not landing. `message` has the reason.
 	NeedsPerson *bool `json:"needsPerson,omitzero"`

@@ -1158,6 +1158,7 @@ export function serializeLanding(value: Landing): string {
   if (value.discardId !== undefined) json += ",\"discardId\":\"" + value.discardId + "\"";
   if (value.reviewer !== undefined) json += ",\"reviewer\":" + JSON.stringify(value.reviewer);
   if (value.lacksFixCommand !== undefined) json += ",\"lacksFixCommand\":" + value.lacksFixCommand;
+  if (value.continuesOnRetry !== undefined) json += ",\"continuesOnRetry\":" + value.continuesOnRetry;
   if (value.needsPerson !== undefined) json += ",\"needsPerson\":" + value.needsPerson;
   if (value.queue !== undefined) json += ",\"queue\":" + serializeLandingQueue(value.queue);
   if (value.retryAt !== undefined) json += ",\"retryAt\":\"" + value.retryAt + "\"";

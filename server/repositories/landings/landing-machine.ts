@@ -6,13 +6,14 @@ import { abbreviatedPaths } from "../git-commands.ts";
 import type { LandingEvent, Note } from "./landing-events.ts";
 import { DEFAULT_WAIT, delay, enter, hold, isSameDelay, needsLane, note, restart, wait } from "./landing-phases.ts";
 import { testingMessage } from "./landing-queue.ts";
-import { completesStep, hasSettings, isStalled, restartsWithSettings, retryProblem } from "./landing-settings.ts";
+import { completesStep, hasSettings, restartsWithSettings, retryProblem } from "./landing-settings.ts";
 import {
   type Approval,
   authorOfNewCode,
   candidateOf,
   clearedOf,
   hasEnded,
+  isStalled,
   type LandingSettings,
   type Phase,
   type Postponed,

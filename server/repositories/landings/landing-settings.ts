@@ -1,10 +1,7 @@
 /* Decides when a landing takes the commands that a person has approved for it with a retry. Pure. */
 import { isDeepStrictEqual } from "node:util";
-import type { HoldReason } from "../../../generated/gateway/types.ts";
-import { hasEnded, type LandingSettings, type Phase, type StoredLanding } from "./stored-landing.ts";
+import { hasEnded, isStalled, type LandingSettings, type Phase, type StoredLanding } from "./stored-landing.ts";
 
-/** Holds that only report an obstacle. Trying again after any other one would skip the decision of a person. */
-const OBSTACLES: readonly (HoldReason | undefined)[] = ["blocked", "setup_failed", "not_run"];
 /** Phases whose step is never abandoned, because it changes the session's branch or pays an agent. */
 const COMPLETED_FIRST: readonly Phase[] = ["work", "prepare", "fix", "repair", "review", "push"];
 /** Phases that continue with other commands, because the landing is prepared again after them. */
@@ -14,11 +11,6 @@ const BEFORE_PREPARING: readonly Phase[] = ["await_tasks", "work", "await_review
 export function hasSettings({ approval, newSettings }: StoredLanding, { tests, fixCommand }: LandingSettings): boolean {
   const own = newSettings ?? approval;
   return own.fixCommand === fixCommand && isDeepStrictEqual(own.tests, tests);
-}
-
-/** Whether a retry lets a landing continue, even with the same commands. */
-export function isStalled({ phase, reason }: StoredLanding): boolean {
-  return phase === "wait" || (phase === "held" && OBSTACLES.includes(reason));
 }
 
 /** Returns why a landing cannot be retried with some settings; undefined if it can. */

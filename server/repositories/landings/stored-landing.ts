@@ -337,6 +337,14 @@ export function settledOf({ settled, approval: { head, checkpoint, files } }: St
   return settled ?? { head, checkpoint, files };
 }
 
+/** Holds that only report an obstacle. Trying again after any other one would skip the decision of a person. */
+const OBSTACLES: readonly (HoldReason | undefined)[] = ["blocked", "setup_failed", "not_run"];
+
+/** Whether a retry lets a landing continue, even with the same commands. */
+export function isStalled({ phase, reason }: StoredLanding): boolean {
+  return phase === "wait" || (phase === "held" && OBSTACLES.includes(reason));
+}
+
 export function statusOf({ id, phase, reason, message, round, options, isBatched }: StoredLanding): LandingStatus {
   return { id, state: isBatched ? "testing" : STATES[phase], ...omitUndefined({ reason, message }), round, maxRounds: options.maxRounds };
 }
@@ -355,6 +363,7 @@ export function presentLanding(landing: StoredLanding, queue?: LandingQueue): La
     ...(phase === "wait" && landing.delay && { retryAt: isoTime(landing.delay.until) }),
     ...omitUndefined({ task, job, after, changesTests, waitsFor, newTests: landing.newTests }),
     ...(landing.isPaused && !landing.resumes && { needsPerson: true }),
+    ...(isStalled(landing) && { continuesOnRetry: true }),
     ...(landing.isTaskDue && { isTaskDue: true }),
     ...(approval.isInAdvance && { isApprovedInAdvance: true }),
     ...(skipReview && { isUnread: true }),

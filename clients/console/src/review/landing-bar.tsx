@@ -21,9 +21,6 @@ import { Dialog } from "../ui/dialog.tsx";
 import { Problem, useAction } from "../ui/form.tsx";
 import { LeftBehind } from "./approval.tsx";
 
-/** Reasons of the holds that a retry continues. */
-const OBSTACLES: readonly Landing["reason"][] = ["blocked", "setup_failed", "not_run"];
-
 /** The row of a session's header with the step of its landing, the reason, and the decisions. */
 export function LandingBar({ session, landing }: { session: Session; landing: LandingStatus }): JSX.Element | null {
   const { run, isBusy, problem } = useAction();
@@ -76,7 +73,7 @@ export function LandingBar({ session, landing }: { session: Session; landing: La
         {held && !held.isTaskDue && (held.isApprovedInAdvance || held.round > 0) && (
           <Button onClick={() => setRejecting(true)}>{held.isApprovedInAdvance ? "Ask for changes" : "Reject"}</Button>
         )}
-        {(state === "waiting" ? landing.reason !== "other_tasks" : OBSTACLES.includes(landing.reason)) && mayChange(session) && (
+        {current?.continuesOnRetry && mayChange(session) && (
           <Button disabled={isBusy} onClick={() => run(() => rest.landings.retry(key))}>
             {state === "waiting" ? "Test again" : "Try again"}
           </Button>

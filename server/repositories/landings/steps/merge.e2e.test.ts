@@ -62,7 +62,7 @@ test("a server that rejects or drops the push holds the landing, and one that is
   const id = await work(ADD_CALLER);
   writeHooks(remote, { "pre-receive": "echo The branch is frozen.; exit 1" });
   await api.land(id);
-  expect(await api.until(id)).toMatchObject({ state: "held", reason: "blocked", message: expect.stringContaining("frozen") });
+  expect(await api.until(id)).toMatchObject({ reason: "blocked", continuesOnRetry: true, message: expect.stringContaining("frozen") });
 
   writeHooks(remote, { "pre-receive": "true", "post-receive": "read old new ref; git update-ref $ref $old" });
   await api.approve(id);

@@ -108,9 +108,9 @@ public final class LandingsService {
   /**
    * Gives a landing the repository's present commands and time limit, and lets one that waits try again now. That approves no code. It
    * requires the same permissions as a new landing.
-   * <p>A landing that has {@code retryAt}, or is held as {@code blocked}, {@code setup_failed} or {@code not_run}, continues at once. Its tests and those of the base
-   * run again, although their failures are remembered. Any other landing changes only if its commands or time limit differ. Its merge is
-   * then tested again, after the end of a turn, review or fix command that is running. One that is held stays held.
+   * <p>A landing with {@code continuesOnRetry} continues at once. Its tests and those of the base run again, although their failures are
+   * remembered. Any other landing changes only if its commands or time limit differ. Its merge is then tested again, after the end of a
+   * turn, review or fix command that is running. One that is held stays held.
    * <p>Fails with {@code INVALID_STATE} if the landing has ended, if its merge was sent, if it is held for another reason and has these commands
    * already, or if the repository has no test command that it needs.
    * <p><code>POST /api/v1/sessions/{sessionId}/landings/{landingId}/retry</code>. Requires {@code session:write} and {@code session:read}.

@@ -6987,9 +6987,9 @@ class SyncLandingsOperations:
         """Gives a landing the repository's present commands and time limit, and lets one that waits try again now. That approves no code. It
         requires the same permissions as a new landing.
 
-        A landing that has `retryAt`, or is held as `blocked`, `setup_failed` or `not_run`, continues at once. Its tests and those of the base
-        run again, although their failures are remembered. Any other landing changes only if its commands or time limit differ. Its merge is
-        then tested again, after the end of a turn, review or fix command that is running. One that is held stays held.
+        A landing with `continuesOnRetry` continues at once. Its tests and those of the base run again, although their failures are
+        remembered. Any other landing changes only if its commands or time limit differ. Its merge is then tested again, after the end of a
+        turn, review or fix command that is running. One that is held stays held.
 
         Fails with `INVALID_STATE` if the landing has ended, if its merge was sent, if it is held for another reason and has these commands
         already, or if the repository has no test command that it needs.

@@ -7801,6 +7801,8 @@ class Landing(TypedDict):
     """Agent that reads the new code of its task and its repairs. Absent if a person has to, or with `isUnread`."""
     lacksFixCommand: NotRequired[bool]
     """True if it is held for conflicts or new code that a `fixCommand` could probably have handled, and the repository had none."""
+    continuesOnRetry: NotRequired[bool]
+    """True if a retry lets it continue at once: it has `retryAt`, or is held as `blocked`, `setup_failed` or `not_run`."""
     needsPerson: NotRequired[bool]
     """True if it is not held, but cannot continue without a person. Its agent or reviewer waits for an answer, its pull request for a review,
     or an earlier task is held or not landing. `message` has the reason.

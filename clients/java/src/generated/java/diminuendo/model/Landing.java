@@ -55,6 +55,7 @@ import java.util.List;
  * @param discardId The discard by which a stop or a rejection has last undone a repair. Undoing that discard restores the repair. Optional.
  * @param reviewer Agent that reads the new code of its task and its repairs. Absent if a person has to, or with {@code isUnread}. Optional.
  * @param lacksFixCommand True if it is held for conflicts or new code that a {@code fixCommand} could probably have handled, and the repository had none. Optional.
+ * @param continuesOnRetry True if a retry lets it continue at once: it has {@code retryAt}, or is held as {@code blocked}, {@code setup_failed} or {@code not_run}. Optional.
  * @param needsPerson True if it is not held, but cannot continue without a person. Its agent or reviewer waits for an answer, its pull request for a review,
  * or an earlier task is held or not landing. {@code message} has the reason. Optional.
  * @param queue Present in reads and lists while it is queued, or has its turn to be tested and merged. Optional.
@@ -96,6 +97,7 @@ public record Landing(
     String discardId,
     String reviewer,
     Boolean lacksFixCommand,
+    Boolean continuesOnRetry,
     Boolean needsPerson,
     LandingQueue queue,
     Instant retryAt,
@@ -137,6 +139,7 @@ public record Landing(
     private String discardId;
     private String reviewer;
     private Boolean lacksFixCommand;
+    private Boolean continuesOnRetry;
     private Boolean needsPerson;
     private LandingQueue queue;
     private Instant retryAt;
@@ -232,6 +235,8 @@ public record Landing(
     public Builder reviewer(String value) { this.reviewer = value; return this; }
     /** True if it is held for conflicts or new code that a {@code fixCommand} could probably have handled, and the repository had none. Optional. */
     public Builder lacksFixCommand(boolean value) { this.lacksFixCommand = value; return this; }
+    /** True if a retry lets it continue at once: it has {@code retryAt}, or is held as {@code blocked}, {@code setup_failed} or {@code not_run}. Optional. */
+    public Builder continuesOnRetry(boolean value) { this.continuesOnRetry = value; return this; }
     /**
      * True if it is not held, but cannot continue without a person. Its agent or reviewer waits for an answer, its pull request for a review,
      * or an earlier task is held or not landing. {@code message} has the reason. Optional.
@@ -256,6 +261,6 @@ public record Landing(
     /** Time of the last change. */
     public Builder updatedAt(Instant value) { this.updatedAt = value; return this; }
 
-    public Landing build() { return new Landing(id, state, reason, message, round, maxRounds, sessionId, repositoryId, subject, task, job, after, waitsFor, changesTests, isTaskDue, isApprovedInAdvance, isUnread, newTests, way, base, approvedCheckpoint, commit, repaired, unread, findings, discardId, reviewer, lacksFixCommand, needsPerson, queue, retryAt, pullRequestUrl, repairs, usage, steps, approvedBy, createdAt, updatedAt); }
+    public Landing build() { return new Landing(id, state, reason, message, round, maxRounds, sessionId, repositoryId, subject, task, job, after, waitsFor, changesTests, isTaskDue, isApprovedInAdvance, isUnread, newTests, way, base, approvedCheckpoint, commit, repaired, unread, findings, discardId, reviewer, lacksFixCommand, continuesOnRetry, needsPerson, queue, retryAt, pullRequestUrl, repairs, usage, steps, approvedBy, createdAt, updatedAt); }
   }
 }
