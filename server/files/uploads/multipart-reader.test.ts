@@ -55,6 +55,11 @@ test("what is not read of a part is skipped, and text around the parts has no me
   expect(names).toEqual(["0", "1"]);
 });
 
+test.each([1, 7, 1000])("the last boundary needs no line break, in pieces of %i", async (size) => {
+  const parts = [{ x: "a", content: Buffer.from("some text") }];
+  expect(await read(encode(parts).subarray(0, -2), [size])).toEqual(parts);
+});
+
 test("a form that is cut off anywhere is an error", async () => {
   const bytes = encode([{ x: "a", content: Buffer.from("some text") }]);
   for (let length = 0; length < bytes.length - 2; length++) {

@@ -52,20 +52,24 @@ export async function* readParts(source: AsyncIterable<Uint8Array>, boundary: st
   const chunks = source[Symbol.asyncIterator]();
   const pending: PendingPart[] = [];
   let isComplete = false;
-  parser.on("finish", () => (isComplete = true));
+  let isCutOff = false;
+  const cutOff = () => (isCutOff = true);
+  parser.on("finish", () => (isComplete = true)).on("error", cutOff);
   parser.on("part", (stream) => {
     const part: PendingPart = { pieces: [], isComplete: false };
     pending.push(part);
-    stream.on("header", (headers) => (part.headers = headers as RawHeaders));
+    stream.on("header", (headers) => (part.headers = headers as RawHeaders)).on("error", cutOff);
     stream.on("data", (piece: Buffer) => part.pieces.push(piece)).on("end", () => (part.isComplete = true));
   });
 
   async function receive(): Promise<void> {
     const { done, value } = await chunks.next();
-    if (done) throw malformed("must end with the boundary; the upload was cut off");
-    parser.write(value);
+    // Without a line break after the last boundary, only the end of the body completes a form.
+    if (done) parser.end();
+    else parser.write(value);
     // By then the parser has emitted all events for this chunk.
     await setImmediate();
+    if (isCutOff || (done && !isComplete)) throw malformed("must end with the boundary; the upload was cut off");
   }
 
   async function* contentOf(part: PendingPart): AsyncGenerator<Buffer> {
