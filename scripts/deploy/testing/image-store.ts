@@ -20,7 +20,7 @@ const INSTALL = `command -v buildah && command -v debootstrap && command -v bwra
 { apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends buildah debootstrap bubblewrap iproute2; }`;
 
 /** Writes `base.tar` with what the official image of Node.js has. Takes the release of Debian, its mirror or "", and Node.js. */
-const BOOTSTRAP = `debootstrap --variant=minbase "$1" root $2
+const BOOTSTRAP = `debootstrap --variant=minbase --include=libatomic1 "$1" root $2
 rm root/var/cache/apt/archives/*.deb
 cp "$3" root/usr/local/bin/node
 mkdir -p root/usr/local/lib/node_modules/npm
