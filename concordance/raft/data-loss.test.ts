@@ -93,6 +93,38 @@ test("a forgotten vote is noticed", () => {
   expect(lossOf(lab, "c")).toMatchObject({ acknowledged: { term: 2 }, found: { term: 1 } });
 });
 
+/** Restarts `a` with a copy whose last entries were replaced by as many of the leader `b`. @param term that of the copy */
+function withReplacedEntries(term: number): TestCluster {
+  const { lab } = cluster();
+  lab.propose("a", "never committed", "neither");
+  lab.inFlight = [];
+  const copy = { ...folderOf(lab.node("a")), hardState: { term, vote: null } };
+  lab.elect("b", without("a"));
+  lab.propose("b", "z");
+  lab.tick("b", 50);
+  lab.deliver();
+  expect(lab.node("a")).toMatchObject({ commit: 5, log: { lastIndex: 5, lastTerm: 2 } });
+  lab.start("a", copy);
+  return lab;
+}
+
+const HEARTBEAT = { kind: "heartbeat", cluster: "lab", from: "b", to: "a", term: 2, commit: 5, round: 9 } as const;
+
+test("a copy of an earlier term with enough entries is noticed by the commit index of a later one", () => {
+  const lab = withReplacedEntries(1);
+  lab.input("a", { kind: "message", message: HEARTBEAT });
+  expect(lossOf(lab, "a")).toMatchObject({ acknowledged: { term: 2 }, found: { term: 1 } });
+});
+
+test("a copy with entries that were never committed applies none of them, and is noticed at the next write", () => {
+  const lab = withReplacedEntries(2);
+  lab.input("a", { kind: "message", message: HEARTBEAT });
+  expect(lab.applied("a").map(({ payload }) => payload)).not.toContain("never committed");
+  lab.propose("b", "next");
+  lab.deliver();
+  expect(lossOf(lab, "a")).toMatchObject({ acknowledged: { index: 5 } });
+});
+
 test("a noticed loss outlasts a restart", () => {
   const { lab, copies } = cluster();
   lab.start("c", copies.get("c"));

@@ -1,7 +1,7 @@
 import { hasLeaderContact } from "./election-timeouts.ts";
 import type { DataLoss, NodeId } from "./entry.ts";
 import { isVoter, memberOf } from "./membership.ts";
-import { type Message, NO_ROUND } from "./messages.ts";
+import { type AppendRequest, type Message, NO_ROUND } from "./messages.ts";
 import { noticesDataLoss } from "./rules.ts";
 import type { RaftState } from "./state.ts";
 
@@ -18,9 +18,18 @@ export function learnAcknowledgements(raft: RaftState, message: Message): void {
     forgetRemoved(raft);
   }
   if (isSentDurably(message)) record(raft, message.from, message.term, 0);
-  // A heartbeat only contains a commit index that this node has acknowledged.
-  if (message.kind === "heartbeat") record(raft, raft.id, 0, message.commit);
-  raft.dataLoss = findDataLoss(raft);
+  // A heartbeat only contains a commit index that this node has acknowledged to its sender.
+  if (message.kind === "heartbeat" && message.commit > 0) record(raft, raft.id, message.term, message.commit);
+  raft.dataLoss = findDataLoss(raft) ?? (message.kind === "append_request" ? findReplacedEntry(raft, message) : null);
+}
+
+/** An older copy can have as many entries as were acknowledged, if it ends with entries that were never committed. */
+function findReplacedEntry(raft: RaftState, { term, prevIndex, prevTerm }: AppendRequest): DataLoss | null {
+  const { id, log, acknowledgements } = raft;
+  const acknowledged = { term: acknowledgements.termOf(id), index: acknowledgements.indexOf(id) };
+  // Only the latest leader is certain to have all committed entries.
+  const isReplaced = term >= raft.term && prevIndex <= acknowledged.index && (log.termAt(prevIndex) ?? prevTerm) !== prevTerm;
+  return isReplaced && noticesDataLoss(raft) ? { acknowledged, found: { term: raft.term, index: log.lastIndex } } : null;
 }
 
 /** Stops a node that has lost its data folder and then created a new cluster, which would serve an empty store to clients. */

@@ -45,7 +45,8 @@ export function onAppendRequest(raft: RaftState, request: AppendRequest): void {
 
 export function onHeartbeat(raft: RaftState, heartbeat: Heartbeat): void {
   onLeaderMessage(raft, heartbeat);
-  advanceTo(raft, Math.min(heartbeat.commit, raft.log.lastIndex));
+  // Only an entry of the leader's term proves that the log is the leader's, because the folder may be an older copy.
+  if (raft.log.lastTerm === heartbeat.term) advanceTo(raft, Math.min(heartbeat.commit, raft.log.lastIndex));
   if (heartbeat.round !== NO_ROUND) sendWhenDurable(raft, heartbeat.from, { kind: "heartbeat_response", round: heartbeat.round }, "term");
   repeatForwarded(raft);
 }

@@ -55,7 +55,17 @@ export class Faults {
       host.disk.heal();
       if (!host.isUp) this.#cluster.start(host);
     }
+    this.#correctJoin();
     return Math.max(timeline.now, this.#pausesEnd);
+  }
+
+  /** Gives moved nodes the address of another voter if the one of their `--join` was removed, as an operator has to. */
+  #correctJoin(): void {
+    const [seed] = this.#seeds();
+    for (const host of this.#cluster.hosts) {
+      const given = this.#cluster.at(host.join ?? "");
+      if (seed !== undefined && given !== undefined && !this.#isMemberToAll(given)) host.join = seed.address;
+    }
   }
 
   #pause(host: Host): void {
@@ -321,14 +331,21 @@ export class Faults {
     });
   }
 
+  /** Returns the voters whose address can be given with `--join`. */
+  #seeds(): Host[] {
+    const voters = voterIds(this.#cluster.membership());
+    return this.#cluster.hosts.filter((host) => voters.includes(host.id) && host !== this.#replaced && this.#isMemberToAll(host));
+  }
+
+  /** Some nodes may not know a new member yet, or know that one was removed. */
+  #isMemberToAll({ id }: Host): boolean {
+    return this.#cluster.hosts.every(({ membership }) => membership.length === 0 || memberOf(membership, id) !== undefined);
+  }
+
   /** Restarts all nodes at new addresses, or at each other's. The address of one voter is given to the others with `--join`. */
   #moveAll(): void {
     const { hosts } = this.#cluster;
-    const voters = voterIds(this.#cluster.membership());
-    // Some nodes may not know a new voter yet, or know that one was removed.
-    const isKnownToAll = ({ id }: Host) =>
-      hosts.every(({ membership }) => membership.length === 0 || memberOf(membership, id) !== undefined);
-    const seeds = hosts.filter((host) => voters.includes(host.id) && host !== this.#replaced && isKnownToAll(host));
+    const seeds = this.#seeds();
     if (seeds.length === 0) return;
     const seed = this.#random.pick(seeds);
     const isSwap = this.#random.chance(0.5);

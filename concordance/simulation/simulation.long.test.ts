@@ -25,6 +25,10 @@ test("an expiry may wait for the timer of a leader that was paused until the end
   expect(simulate(73519490).broken).toBeNull();
 });
 
+test("moved nodes find each other after the node of their --join was removed", () => {
+  expect(simulate(550599326).broken).toBeNull();
+});
+
 test.each([7, 77])("seed %i is reproducible", (seed) => {
   const lines: string[][] = [[], []];
   const outcomes = lines.map((into) => simulate(seed, { log: (line) => into.push(line) }));

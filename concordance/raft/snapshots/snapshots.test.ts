@@ -184,7 +184,7 @@ const chunk = (index: number, term: number): SnapshotChunk => ({
 
 test("a snapshot never replaces a newer state", () => {
   const lab = new TestCluster([]);
-  lab.start("a", withLog(8, 1, 2, 3));
+  lab.start("a", withLog(8, 1, 2, 8));
   const heartbeat = { kind: "heartbeat", cluster: "lab", from: "b", to: "a", term: 8, commit: 3, round: 1 } as const;
   lab.input("a", { kind: "message", message: heartbeat });
   lab.inFlight = [];
