@@ -54,6 +54,22 @@ test("a line that relatives share in a file with merge=union lands once", async 
   expect(await api.lines()).toBe("0 2 3 1 4");
 });
 
+test("a landing is held if another conflict would let merge=union repeat a line, and lands after an update", async () => {
+  const { first, second, parent, fork, ...api } = await startUnion();
+  await api.post("/turns", { sessionId: first, text: "echo first > other" });
+  await api.post("/turns", { sessionId: fork, text: "echo fork > other" });
+  for (const id of [first, second, parent]) await api.land(id).then(() => api.until(id));
+  await api.land(fork);
+  expect(await api.until(fork)).toMatchObject({ state: "held", repairs: 0, message: expect.stringContaining("repeated lines in log.") });
+
+  await api.post(`/sessions/${fork}/branch/updates`, {});
+  await api.post("/turns", { sessionId: fork, text: "echo both > other; printf '%s\\n' 0 2 3 1 4 > log" });
+  await api.post(`/sessions/${fork}/branch/updates`, { action: "continue" });
+  await api.land(fork);
+  expect(await api.until(fork)).toMatchObject({ state: "landed" });
+  expect(await api.lines()).toBe("0 2 3 1 4");
+});
+
 test.for([
   { relative: "is in the batch", order: ["first", "second", "parent", "fork"], lines: "0 1 2 3 4" },
   { relative: "has landed", order: ["parent", "second", "fork", "last"], lines: "0 1 2 3 4 5" },

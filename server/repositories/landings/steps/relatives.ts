@@ -34,21 +34,42 @@ export async function hasForks({ parts, key: { tenantId }, landing }: Step): Pro
 /**
  * Returns a merge whose conflicting files are merged again from the fork point, also those whose conflict a merge rule has hidden.
  * Returns null if the plain merge stays, with any conflicts for the agent.
+ *
+ * @throws Hold if the plain merge could repeat the shared work
  */
-export async function mergeFromForkPoint(
-  step: Step,
-  { base, baseTree }: Candidate,
-  plain: MergedTree,
-  sides: Sides,
-): Promise<string | null> {
-  const [{ head, files }, store] = [step.landing.work, await step.workspace.store()];
-  const { git } = store;
-  // A conflict of folders names no file.
-  if (!plain.isClean && plain.conflicts.length === 0) return null;
-  const conflicts = [...new Set([...plain.conflicts, ...((await hasForks(step)) ? await textConflicts(step, sides) : [])])];
-  const id = await latestForkPoint(step, step.landing, base.commit, conflicts);
+export async function mergeFromForkPoint(step: Step, candidate: Candidate, plain: MergedTree, sides: Sides): Promise<string | null> {
+  const store = await step.workspace.store();
+  const hidden = ((await hasForks(step)) ? await textConflicts(step, sides) : []).filter((path) => !plain.conflicts.includes(path));
+  const conflicts = [...plain.conflicts, ...hidden];
+  const id = await latestForkPoint(step, step.landing, candidate.base.commit, conflicts);
   const point = id === undefined ? null : await store.read(id);
   if (point?.head == null) return null;
+  const merged = await mergeSince(step, { head: point.head, tree: point.tree }, candidate, sides, conflicts);
+  const changes = merged === null ? [] : await changedPaths(store.git, plain.tree, merged.tree);
+  const entries = changes.filter(({ path }) => conflicts.includes(path));
+  // A conflict of folders names no file.
+  if (merged?.isClean && (plain.isClean ? entries : plain.conflicts).length > 0) {
+    const tree = await overlay(store, plain.tree, entries);
+    // If one side lacks a conflicting file, a rename may have moved its changes to another path.
+    const isOnBothSides = plain.stages.filter(({ stage }) => stage !== "1").length === 2 * plain.conflicts.length;
+    if (isOnBothSides || tree === merged.tree) return tree;
+  }
+  // The agent would not find these files among the conflicts.
+  const repeated = hidden.filter((each) => merged === null || entries.some(({ path }) => path === each));
+  if (repeated.length > 0) throw sharedWorkHold(step, "The gateway cannot merge the rest without repeating it.", repeated);
+  return null;
+}
+
+/** Merges what the work and the base have changed since a fork point. Returns null if that is not possible. */
+async function mergeSince(
+  { landing, workspace }: Step,
+  point: { readonly head: string; readonly tree: string },
+  { base, baseTree }: Candidate,
+  sides: Sides,
+  conflicts: readonly string[],
+): Promise<MergedTree | null> {
+  const [{ head, files }, store] = [landing.work, await workspace.store()];
+  const { git } = store;
   const own = await treeOf(git, head);
   // A checkpoint has the personal changes that the work lacks, so the merge would remove them from the base.
   if ((await changedPaths(git, own, files)).some(({ path }) => conflicts.includes(path))) return null;
@@ -58,33 +79,31 @@ export async function mergeFromForkPoint(
   const ancestor = earlier ? await withChanges(store, point.tree, await treeOf(git, earlier), await treeOf(git, shared)) : null;
   // A merge rule may treat the two sides differently.
   const [ours, theirs] = sides[0] === head ? [own, baseTree] : [baseTree, own];
-  const merged = ancestor?.isClean ? await withChanges(store, ours, ancestor.tree, theirs) : null;
-  if (!merged?.isClean) return null;
-  const entries = (await changedPaths(git, plain.tree, merged.tree)).filter(({ path }) => conflicts.includes(path));
-  if (plain.isClean && entries.length === 0) return null;
-  const tree = await overlay(store, plain.tree, entries);
-  // If one side lacks a conflicting file, a rename may have moved its changes to another path.
-  const isOnBothSides = plain.stages.filter(({ stage }) => stage !== "1").length === 2 * plain.conflicts.length;
-  return isOnBothSides || tree === merged.tree ? tree : null;
+  return ancestor?.isClean ? withChanges(store, ours, ancestor.tree, theirs) : null;
 }
 
 /**
  * Gives the session's branch the result of `mergeFromForkPoint`.
  *
  * @returns null if files are in the way, and the agent can resolve the conflicts instead
- * @throws Hold if files are in the way of a merge without conflicts, which would repeat the shared work
+ * @throws Hold if files are in the way, and the plain merge would repeat the shared work
  */
 export async function commitFromForkPoint(step: Step, candidate: Candidate, plain: MergedTree, tree: string): Promise<LandingEvent | null> {
   const { landing } = step;
   const message = `${subjectWith(landing.options.commitMessage, "update")}\n`;
   const committed = await commitWithBase(step, candidate.base, plain.tree, { tree, message }, clearedOf(landing) === landing.work.head);
   const changes = await changedPaths((await step.workspace.store()).git, plain.tree, tree);
-  const paths = abbreviatedPaths([...new Set([...plain.conflicts, ...changes.map(({ path }) => path)])]);
-  const cause = `${landing.base} already has some of this work.`;
-  if (committed === null && plain.isClean)
-    throw new Hold("blocked", `${cause} Files of the session are in the way of merging the rest. Update its branch, and check ${paths}.`);
-  const text = `${cause} The gateway has merged the rest in ${paths}.`;
+  const hidden = changes.flatMap(({ path }) => (plain.conflicts.includes(path) ? [] : path));
+  if (committed === null && hidden.length > 0)
+    throw sharedWorkHold(step, "Files of the session are in the way of merging the rest.", hidden);
+  const paths = abbreviatedPaths([...plain.conflicts, ...hidden]);
+  const text = `${landing.base} already has some of this work. The gateway has merged the rest in ${paths}.`;
   return committed && { type: "fixed", ...committed, candidate, notes: [{ kind: "fixed", text }] };
+}
+
+function sharedWorkHold({ landing }: Step, obstacle: string, paths: readonly string[]): Hold {
+  const remedy = `Update the session's branch, and look for repeated lines in ${abbreviatedPaths(paths)}.`;
+  return new Hold("blocked", `${landing.base} already has some of this work. ${obstacle} ${remedy}`);
 }
 
 /**
