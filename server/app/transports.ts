@@ -95,7 +95,8 @@ export async function createTransports(core: Core, modules: Modules, listener: H
   const handlers = { ...modules.messages, connection };
   const idempotency = new Idempotency(storage, core.gateways, now, logger);
   const once = handleOnce.bind(null, idempotency);
-  const messages = { handlers, sessions: directory, tracing, logger, metrics, denials, noteDeviceWork, handleOnce: once };
+  const { forker } = modules.sessions;
+  const messages = { handlers, sessions: directory, forker, tracing, logger, metrics, denials, noteDeviceWork, handleOnce: once };
   const defaults = devMode ? null : DEFAULT_LIMITS;
   const limits = new RequestLimits(config, new TenantLimits(configStore, now), now, core.gateways, defaults);
   const mcp = new McpOperations({ version: core.version, pipeline: () => relay?.requests ?? pipeline, limits, metrics });
@@ -106,7 +107,7 @@ export async function createTransports(core: Core, modules: Modules, listener: H
     members: modules.people.members,
     devMode,
     sessions: directory,
-    forker: modules.sessions.forker,
+    forker,
     lifecycle,
     gate: core.gate,
     idempotency,

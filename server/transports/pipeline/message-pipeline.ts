@@ -14,12 +14,14 @@ import { OwnedElsewhereError } from "../../core/util/gateways.ts";
 import { SMALL_JSON } from "../../core/util/sliced-json.ts";
 import type { Denials } from "../../features/audit/denials.ts";
 import type { NoteDeviceWork } from "../../features/pairing/device-work-module.ts";
+import type { SessionForker } from "../../sessions/api/forking/session-forker.ts";
 import { unlessDeleted } from "../../sessions/errors.ts";
 import type { Subscriber } from "../../sessions/log/broadcaster.ts";
 import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import { type DecodedMessage, decode, decodeLarge, type Undecodable } from "./decode.ts";
 import type { Lifecycle } from "./lifecycle.ts";
 import type { RateLimitResult } from "./message-rate.ts";
+import { awaitClone, needsClone } from "./needs-clone.ts";
 import { needsWorker } from "./needs-worker.ts";
 
 /** The connection of a client, as the pipeline uses it. */
@@ -51,6 +53,7 @@ export interface MessageRouter<Connection> {
 export interface MessagePipelineOptions<Connection> extends Pick<ModuleContext, "tracing" | "logger"> {
   handlers: Handlers<Call<SessionRuntime, Connection>>;
   sessions: SessionFinder<SessionRuntime>;
+  forker: Pick<SessionForker, "whenCloned">;
   lifecycle: Lifecycle;
   /** Null for the clients of another gateway, which counts their messages. */
   metrics: Metrics | null;
@@ -153,6 +156,7 @@ export class MessagePipeline<Connection extends MessageConnection> {
     const call = new Call({ membership, connection, session, http: null, address, correlationId, logger });
     if (session !== null) session.runningRequests++;
     try {
+      if (needsClone(row.type)) await awaitClone(this.#options.forker, call);
       const reply = (await row.handle(this.#options.handlers, message, call)) as { ref?: string };
       if (membership?.pairedDeviceId !== undefined) await this.#options.noteDeviceWork(membership, row.type, message, reply);
       if (message.ref !== undefined) reply.ref = message.ref;

@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import { expect, test, vi } from "vitest";
 import { testLog } from "../../core/observability/testing/test-log.ts";
 import type { Call } from "../../core/request/call.ts";
@@ -71,6 +72,23 @@ test("a member who has lost the permission gets no stored reply", async () => {
   expect(handleOnce).not.toHaveBeenCalled();
   expect(await receive(repeated)).toBe("ok");
   expect(sent.at(-1)).toEqual({ type: "session_deleted", ref: "r1" });
+});
+
+test.for(["list_files", "read_file", "file_history"])("%s waits for the clone of its session", async (type) => {
+  const [asked, cloned] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const whenCloned = () => {
+    asked.resolve();
+    return cloned.promise;
+  };
+  const { session, handle, receive } = open({ forker: { whenCloned } });
+  Object.assign(session.record, { source: { state: "cloning" } });
+  const outcome = receive({ type, sessionId, path: "src" });
+  await Promise.race([asked.promise, outcome]);
+  await setImmediate();
+  expect(handle).not.toHaveBeenCalled();
+  cloned.resolve();
+  await outcome;
+  expect(handle).toHaveBeenCalledOnce();
 });
 
 test("a session counts a request while it runs, and callbacks follow the reply or the failure", async () => {

@@ -4,7 +4,6 @@ import { REQUEST_SHAPES } from "../../../generated/gateway/request-shapes.ts";
 import type { RouteRow } from "../../../generated/gateway/routes.ts";
 import type { ByteStream, OperationResult, ReceivedFile } from "../../../generated/runtime/operation-types.ts";
 import { explain, type Validator } from "../../../generated/runtime/validation.ts";
-import { waitAtMost } from "../../../packages/async/timeout.ts";
 import { wellFormedJson } from "../../../packages/event-log/well-formed-json.ts";
 import { validateExact } from "../../../packages/json/exact-json.ts";
 import type { ModuleContext } from "../../core/modules/module.ts";
@@ -31,7 +30,7 @@ import type { SessionRuntime } from "../../sessions/runtime/session-runtime.ts";
 import type { SessionCall } from "../../sessions/session-call.ts";
 import { STREAM_HEADERS } from "../http/headers.ts";
 import type { Lifecycle } from "../pipeline/lifecycle.ts";
-import { CLONE_WAIT_MS, needsClone } from "../pipeline/needs-clone.ts";
+import { awaitClone, needsClone } from "../pipeline/needs-clone.ts";
 import { needsWorker } from "../pipeline/needs-worker.ts";
 import type { Answer, HttpReply } from "./http-reply.ts";
 import { conditionalRead } from "./http-reply.ts";
@@ -259,7 +258,7 @@ export class OperationPipeline {
       const handle = () => row.handle(this.#options.operations, input, call);
       // Requests without a caller change no configuration.
       if (!row.authenticated) return await handle();
-      if (needsClone(row.operation)) await this.#awaitClone(row, call);
+      if (needsClone(row.operation)) await awaitClone(this.#options.forker, call, row.isSlow);
       const result = await currentActor.run(call.actor, handle);
       if (call.membership.pairedDeviceId !== undefined)
         await this.#options.noteDeviceWork(call.membership, row.operation, input, result.body);
@@ -267,13 +266,6 @@ export class OperationPipeline {
     } catch (error) {
       throw withRequestLocations(row, error);
     }
-  }
-
-  /** Lets a request follow the creation or the fork of its session at once. */
-  async #awaitClone({ isSlow }: RouteRow, call: SessionCall): Promise<void> {
-    if (call.session.record.source?.state !== "cloning") return;
-    const cloned = this.#options.forker.whenCloned(call);
-    await (isSlow ? cloned : waitAtMost(cloned, CLONE_WAIT_MS));
   }
 }
 

@@ -3,6 +3,7 @@ import { useEffect, useId, useLayoutEffect, useRef, useState } from "preact/hook
 import type { SearchHit } from "#sdk";
 import { relaxedText } from "../../../shared/search-text.ts";
 import { client } from "../gateway/client.ts";
+import { sessions as knownSessions } from "../gateway/sessions.ts";
 import { useMaySee } from "../gateway/use-may-see.ts";
 import { prefer } from "../page/preferences.ts";
 import { type MenuPage, menuPages, open, route } from "../page/router.ts";
@@ -116,9 +117,11 @@ export function Palette({ onClose, onShortcuts }: { onClose: () => void; onShort
 function useEntries(search: string, onShortcuts: () => void): Entries {
   const { value } = route;
   const sessionId = "sessionId" in value ? value.sessionId : null;
+  // The request would wait for the clone, and delay the connection's other messages.
+  const isCloning = sessionId !== null && knownSessions.value?.get(sessionId)?.session.source?.state === "cloning";
   const files = useLoaded(
-    async () => (sessionId === null ? [] : (await client.listFiles({ sessionId, depth: DEPTH })).entries),
-    [sessionId],
+    async () => (sessionId === null || isCloning ? [] : (await client.listFiles({ sessionId, depth: DEPTH })).entries),
+    [sessionId, isCloning],
   );
   const { found: sessions, ...state } = useFoundSessions(search);
   const others = useSearch(searchRequest({ q: search }, 3 * MAX_PER_KIND));
