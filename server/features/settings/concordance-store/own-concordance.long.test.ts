@@ -129,7 +129,7 @@ test("with a damaged file of keys, sessions continue, and configuration is said 
   const dataDir = await temporaryFolder();
   await writeFile(join(dataDir, "concordance-keys.json"), "nonsense");
   const gateway = await GatewayProcess.start({ dataDir });
-  const refused = await request(gateway);
+  const refused = await request(gateway, { theme: "dark" });
   expect([refused.status, ((await refused.json()) as { code: string }).code]).toEqual([503, "CONFIG_UNAVAILABLE"]);
   const created = await fetch(`${gateway.url}/api/v1/sessions`, {
     method: "POST",
