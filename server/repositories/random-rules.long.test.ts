@@ -68,6 +68,9 @@ async function compare(clones: Awaited<ReturnType<typeof startClones>>, project:
   await mkdir(folder);
   await sh(folder, `git init -qb main --template=\n${project.settings}\n${project.files}\n${WORKING_FILES}; cp -a . ../plain`);
   const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: folder, testCommand: "true" });
+  // A full run has more projects than a tenant may register.
+  await using cleanup = new AsyncDisposableStack();
+  cleanup.defer(async () => expect((await gateway.request("DELETE", `/api/v1/repositories/${repositoryId}`)).status).toBe(204));
   const { id, workspace } = await open({ source: { repositoryId } });
   const post: Work["post"] = async (path, body) =>
     (await gateway.request("POST", `/api/v1/sessions/${id}${path}`, { body })).json() as never;
