@@ -6,8 +6,11 @@ import { ADA, ask } from "../work/testing/two-gateways.ts";
 /** Statements that timers send: notifications, the readers of the journal, and the feed of the configuration. */
 const IN_BACKGROUND = /pg_notify|journal_readers|config_state/;
 
-/** Returns the fewest statements that a gateway sends for a request. Timers add further ones, the more often the slower the machine is. */
-async function fewestStatements({ cluster: { database, changes } }: ClusterGateway, request: () => Promise<unknown>): Promise<number> {
+/**
+ * Returns the lower quartile of the statements that a gateway sends for a request. Timers add further ones, the more often the slower the
+ * machine is, and a request sometimes saves one by sharing their commit.
+ */
+async function usualStatements({ cluster: { database, changes } }: ClusterGateway, request: () => Promise<unknown>): Promise<number> {
   // A poll sends the same statement as a request, and a gateway that is alone needs none.
   changes.poll = () => undefined;
   const once = database.once.bind(database);
@@ -24,7 +27,7 @@ async function fewestStatements({ cluster: { database, changes } }: ClusterGatew
     counts.push(count);
   }
   database.once = once;
-  return Math.min(...counts);
+  return counts.toSorted((left, right) => left - right)[counts.length / 4] as number;
 }
 
 test("a turn takes three round trips, one more to reserve credits, and a list of sessions two", async () => {
@@ -38,7 +41,7 @@ test("a turn takes three round trips, one more to reserve credits, and a list of
     const client = await gateway.connect(ADA);
     const sessionId = await client.createSession(agentType);
     await client.join(sessionId);
-    expect(await fewestStatements(gateway, () => client.runTurn(sessionId, "Hello")), agentType).toBe(trips);
+    expect(await usualStatements(gateway, () => client.runTurn(sessionId, "Hello")), agentType).toBe(trips);
     // The reply comes first, although one commit has the turn and its start.
     const types = client.heard.map(({ type }) => type).filter((type) => type === "ack" || type === "turn_started");
     expect(types.join(" ")).toMatch(/^(ack turn_started ?)+$/);
@@ -46,5 +49,5 @@ test("a turn takes three round trips, one more to reserve credits, and a list of
   expect(await ask(gateway, "GET", "/billing/balance")).toMatchObject({ available: "80" });
 
   const client = await gateway.connect(ADA);
-  expect(await fewestStatements(gateway, () => client.request({ type: "list_sessions" }, "session_list"))).toBe(2);
+  expect(await usualStatements(gateway, () => client.request({ type: "list_sessions" }, "session_list"))).toBe(2);
 });
