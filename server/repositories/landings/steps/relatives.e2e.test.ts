@@ -35,10 +35,10 @@ test("a session does not conflict with its own work that a relative has landed, 
 });
 
 /** Returns two unrelated sessions, a session and its fork. Each adds a line to a file with `merge=union`, and the last two share `1`. */
-async function startUnion() {
+async function startUnion(shared = "echo 1 >> log") {
   const gates = await createGates();
   const api = await startLanding({ ".gitattributes": "log merge=union\n", log: "0\n" }, { testCommand: gates.at("test") });
-  const [first, second, parent] = [await api.work("echo 2 >> log"), await api.work("echo 3 >> log"), await api.work("echo 1 >> log")];
+  const [first, second, parent] = [await api.work("echo 2 >> log"), await api.work("echo 3 >> log"), await api.work(shared)];
   const { id: fork } = await api.post(`/sessions/${parent}/fork`, {});
   await api.post("/turns", { sessionId: fork, text: "echo 4 >> log" });
   return { ...api, gates, first, second, parent, fork, lines: () => sh(api.folder, "git show main:log | xargs") };
@@ -68,6 +68,19 @@ test("a landing is held if another conflict would let merge=union repeat a line,
   await api.land(fork);
   expect(await api.until(fork)).toMatchObject({ state: "landed" });
   expect(await api.lines()).toBe("0 2 3 1 4");
+});
+
+test.for([
+  { merge: "is clean", draft: "draft" },
+  { merge: "conflicts", draft: "final" },
+])("a landing is held if an ignored file is in the way, and a plain merge that $merge would repeat a line", async ({ draft }) => {
+  const { first, second, parent, fork, ...api } = await startUnion("echo 1 >> log; echo draft > notes");
+  await api.post("/turns", { sessionId: first, text: "echo tracked > built" });
+  await api.post("/turns", { sessionId: fork, text: `echo ${draft} > notes; echo built >> .git/info/exclude; echo ignored > built` });
+  for (const id of [first, second, parent]) await api.land(id).then(() => api.until(id));
+  await api.land(fork);
+  const message = expect.stringMatching(/in the way of merging the rest\..* repeated lines in log\.$/);
+  expect(await api.until(fork)).toMatchObject({ state: "held", repairs: 0, message });
 });
 
 test.for([
