@@ -1,6 +1,7 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
+import { WorkspaceFiller } from "../../../server/repositories/clones/workspace-filler.ts";
 import { GITHUB_TOKEN, MockGithub } from "../../../server/repositories/hosts/github/testing/mock-github.ts";
-import { GitServer } from "../../../server/test/fixtures/git-repository.ts";
+import { createRepository, GitServer, registerRepository } from "../../../server/test/fixtures/git-repository.ts";
 import { startTestGateway } from "../../../server/test/fixtures/test-gateway.ts";
 import { useBrowser } from "../../testing/browser.ts";
 import { findings, findingsInBothThemes } from "./accessibility.ts";
@@ -87,4 +88,29 @@ test("a wrong URL is explained in the terms of the form, and a failed clone is r
   await page.getByRole("button", { name: "Run it again" }).waitFor();
   await page.getByText("missing could not be cloned.").waitFor({ state: "attached" });
   expect(await page.locator(".scroller").getByText("The repository cannot be").count()).toBe(1);
+});
+
+test("the palette asks for the files of a session only after its clone", async () => {
+  const [mayClone, { fill }] = [Promise.withResolvers<void>(), WorkspaceFiller.prototype];
+  vi.spyOn(WorkspaceFiller.prototype, "fill").mockImplementation(function (this: WorkspaceFiller, ...args) {
+    return mayClone.promise.then(() => fill.apply(this, args));
+  });
+  const gateway = await startTestGateway();
+  const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: await createRepository() });
+  const body = { agentType: "echo", name: "Readme", source: { repositoryId } };
+  const { id } = (await (await gateway.request("POST", "/api/v1/sessions", { body })).json()) as { id: string };
+  const { page } = await openConsole(await useBrowser(), "about:blank");
+  const sent: string[] = [];
+  page.on("websocket", (socket) => socket.on("framesent", ({ payload }) => sent.push(JSON.parse(String(payload)).type)));
+  await page.goto(`${gateway.url}/s/${id}`);
+  await page.getByRole("link", { name: "Readme" }).first().waitFor();
+
+  await page.keyboard.press("Control+k");
+  await page.getByRole("dialog").getByRole("combobox").fill("readme");
+  await page.getByRole("option", { name: "Readme", exact: true }).waitFor();
+  const beforeClone = [...sent];
+  mayClone.resolve();
+  await page.getByRole("option", { name: "README.md" }).waitFor();
+  expect(beforeClone).not.toContain("list_files");
+  expect(sent).toContain("list_files");
 });
