@@ -97,8 +97,8 @@ test("the palette asks for the files of a session only after its clone", async (
   });
   const gateway = await startTestGateway();
   const { id: repositoryId } = await registerRepository(gateway, { kind: "folder", location: await createRepository() });
-  const body = { agentType: "echo", name: "Readme", source: { repositoryId } };
-  const { id } = (await (await gateway.request("POST", "/api/v1/sessions", { body })).json()) as { id: string };
+  const client = await gateway.connect();
+  const id = await client.createSession("echo", { name: "Readme", source: { repositoryId } });
   const { page } = await openConsole(await useBrowser(), "about:blank");
   const sent: string[] = [];
   page.on("websocket", (socket) => socket.on("framesent", ({ payload }) => sent.push(JSON.parse(String(payload)).type)));
