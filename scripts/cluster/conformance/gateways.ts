@@ -19,7 +19,7 @@ import { clientUrls, type Gateway, Replacement } from "./replacement.ts";
  *
  * --postgres URL   the server on which the database is created
  * --bucket URL     runs a front and three workers that share only this bucket, instead of three gateways that share a folder
- * --takeover MS    TAKEOVER_TIME, if not the default
+ * --takeover MS    TAKEOVER_TIME. It is long by default, because the suite starts so many gateways that one can stall for seconds
  * --replace FILE   replaces the gateways one by one, and appends a line for each to the file: its exit code, then its last output
  */
 
@@ -37,7 +37,7 @@ const { values: options } = parseArgs({
     postgres: { type: "string", default: "" },
     bucket: { type: "string" },
     replace: { type: "string" },
-    takeover: { type: "string" },
+    takeover: { type: "string", default: "600000" },
   },
 });
 const { DATA_DIR: folder = "", PORT: port = "0" } = process.env;
@@ -126,7 +126,7 @@ async function startGateway(role: Role, diskName = `${role}-${randomUUID().slice
     PEER_KEY: "conformance-".repeat(3),
     DRAIN_DELAY: String(DRAIN_DELAY_MS),
     DRAIN_TIME: String(DRAIN_MS),
-    ...(options.takeover === undefined ? {} : { TAKEOVER_TIME: options.takeover }),
+    TAKEOVER_TIME: options.takeover,
   };
   const env = { ...process.env, ...cluster, ...launch.env, PORT: "0" };
   const child = spawn(launch.program, launch.args, { env, stdio: "pipe" });

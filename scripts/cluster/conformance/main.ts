@@ -19,7 +19,7 @@ npm run conformance:cluster -- [--workers] [--only PATTERN]... [--steady | --rep
   --steady        runs only the first pass
   --replaced      runs only the second pass
 
-On a busy machine, set TAKEOVER_TIME=600000, so that slow gateways are not declared gone.
+TAKEOVER_TIME is 600000 unless you set it, so that gateways are not declared gone on a busy machine.
 `;
 
 const flag = { type: "boolean", default: false } as const;

@@ -55,6 +55,9 @@ interface UndrainedGateways {
 export class Replacement {
   readonly #serving: Gateway[];
   #spared: UndrainedGateways | null = null;
+  #clients = 0;
+  /** Whether a client was connected since the last replacement. */
+  #wasUsed = false;
 
   constructor(serving: readonly Gateway[]) {
     this.#serving = [...serving];
@@ -62,6 +65,9 @@ export class Replacement {
 
   /** See `BalancerOptions.targetsOf`. Lasting clients keep the gateways that served when the first of them came. */
   readonly targetsOf = (client: Socket): string[] | null => {
+    this.#clients++;
+    this.#wasUsed = true;
+    client.once("close", () => this.#clients--);
     if (!isLasting(client.remoteAddress)) return null;
     const spared: UndrainedGateways = this.#spared ?? { gateways: [...this.#serving], released: Promise.withResolvers(), connections: 0 };
     this.#spared = spared;
@@ -84,6 +90,9 @@ export class Replacement {
   async run(balancer: Balancer, start: (role: Role) => Promise<Gateway | null>, report: string): Promise<void> {
     for (;;) {
       await delay(REPLACE_MS);
+      // The suite keeps several clusters for later checks. Replacing their gateways would starve the running checks of CPU time.
+      if (!this.#wasUsed) continue;
+      this.#wasUsed = this.#clients > 0;
       const next = await start((this.#serving[0] as Gateway).role);
       if (next === null) return;
       const oldest = this.#serving.shift() as Gateway;

@@ -22,7 +22,7 @@ export interface ClusterRun {
   readonly only: readonly string[];
   /** File for the exit codes of replaced gateways. Without it, none is replaced. */
   readonly replacements?: string;
-  /** `TAKEOVER_TIME`, if not the default. */
+  /** Replaces the long `TAKEOVER_TIME` of the checks. */
   readonly takeoverTime?: string | undefined;
   readonly onResult?: (result: ReportedOutcome) => void;
   /** Called before a check is repeated because a replacement has disconnected it. */

@@ -24,7 +24,7 @@ const SAMPLE = [
 
 test("a sample of the conformance suite passes with each connection to another of three gateways", async () => {
   const spec = await readSpec();
-  const results = await runOnCluster({ takeoverTime: "600000", spec, postgresUrl: inject("postgresUrl"), only: SAMPLE });
+  const results = await runOnCluster({ spec, postgresUrl: inject("postgresUrl"), only: SAMPLE });
   expect(results.filter(({ isFailure, status }) => isFailure || status === "missing").map((result) => outcomeText(spec, result))).toEqual(
     [],
   );
