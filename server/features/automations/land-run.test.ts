@@ -128,6 +128,18 @@ test("the only review of a run that lands counts towards the daily cost, and hol
   expect(Object.values(registry.prepare(sql).get(items[0].reviewerSessionId) ?? {})).toEqual(["shared", '{"git":"read"}']);
 });
 
+test("a run gets the automatic review if its landing was turned off meanwhile", async () => {
+  const { tenant, begin, repositoryId, landings } = await openProject();
+  await tenant.ok("ada", `PATCH repositories/${repositoryId}`, { autoReview: { agentType: "scripted", maxRounds: 0 } });
+  const { path, sessionId, end } = await begin("new", REVIEWED, []);
+  await tenant.ok("bob", `PATCH ${path}`, { policy: {} });
+  await end();
+  await expect
+    .poll(() => tenant.ok("bob", `GET sessions/${sessionId}/reviews`), PATIENT)
+    .toMatchObject({ items: [{ state: "reviewing" }] });
+  expect(await landings.latest(sessionId)).toBeUndefined();
+});
+
 test("the work of a webhook does not land without a sandbox for its reviewer, even if the trigger is gone by then", async () => {
   const { tenant, begin, landings } = await openProject();
   const { path, sessionId, end } = await begin("new");

@@ -81,6 +81,14 @@ test("dependencies return only as a whole, and survive an earlier rewind", async
   }
 });
 
+test("my symlink in the place of a deleted ignored folder stays", async () => {
+  const session = await GitWork.begin(`${FIRST_COMMIT}; mkdir data/keys; echo key > data/keys/key`);
+  const turn = await session.turn("rm -r data/keys");
+  sh(session.workspace, `${LATER}; ln -s elsewhere data/keys`);
+  expect(await session.rewind(turn)).toMatchObject({ pathsLeft: ["data/keys/key"] });
+  expect(sh(session.workspace, "readlink data/keys")).toBe("elsewhere\n");
+});
+
 test("a folder that was deleted before the turn stays deleted", async () => {
   const session = await GitWork.begin("mkdir .cache; echo a > .cache/a");
   await session.turn("rm -r .cache");

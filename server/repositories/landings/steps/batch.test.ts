@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { sh } from "../../deliveries/testing/test-review.ts";
 import { createGates, entriesOf, writeHooks } from "../testing/gates.ts";
 import { SHOP, startLanding } from "../testing/test-landings.ts";
 
@@ -41,5 +42,19 @@ test("work that was approved with another test command does not pass by the run 
   const broken = await approve("broken");
   gates.open("test");
   expect(await api.until(broken)).toMatchObject({ state: "held", reason: "limit" });
+  expect(await entriesOf(folder)).toEqual(["first", "leader"]);
+});
+
+test("a member does not bring back a commit that was removed from the base while its batch was tested", SLOW, async () => {
+  const { folder, gates, approve, ...api } = await start();
+  const leader = await approve("leader");
+  await sh(folder, "touch secret; git add .; git commit -qm Secret");
+  const member = await approve("member");
+  // The base has moved, so the first landing is tested again, now with the others.
+  await gates.next("test");
+  await sh(folder, "git reset -q --hard HEAD~");
+  gates.open("test");
+  expect(await api.until(member)).toMatchObject({ state: "held", message: expect.stringContaining("was rewritten") });
+  await api.until(leader);
   expect(await entriesOf(folder)).toEqual(["first", "leader"]);
 });

@@ -1,6 +1,7 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { AcpAgent, NewLanding } from "../../../../generated/gateway/types.ts";
 import { sh } from "../../deliveries/testing/test-review.ts";
+import { Reviews } from "../../reviews/reviews.ts";
 import { entriesOf } from "../testing/gates.ts";
 import { answer, effectsOf, SHORTCUT, startReviewedLanding } from "../testing/reviewed-landings.ts";
 import { ADD_CALLER, RENAME } from "../testing/test-landings.ts";
@@ -71,6 +72,19 @@ test("a review blocks no other landing, and ends with Stop", async () => {
   expect(await api.latest(id)).toMatchObject({ state: "reviewing" });
   await api.stop(id);
   await reviews.until(id, "stopped");
+});
+
+test("a Stop also ends a review that was only starting", async () => {
+  const { id, reviews, ...api } = await start({});
+  await api.until(id);
+  const [{ start: startReview }, stopFor] = [Reviews.prototype, vi.spyOn(Reviews.prototype, "stopFor")];
+  vi.spyOn(Reviews.prototype, "start").mockImplementationOnce(async function (this: Reviews, ...request) {
+    await api.stop(id);
+    await expect.poll(() => stopFor).toHaveResolved();
+    return startReview.apply(this, request);
+  });
+  await api.askReviewer(id);
+  await expect.poll(() => reviews.list(id)).toMatchObject([{ state: "stopped" }]);
 });
 
 test("a review counts towards the cost limit", async () => {

@@ -14,3 +14,14 @@ test("a session that becomes private during the removal of an invited member sta
   await storage.transact(registry, removal);
   expect(await readSession(storage, "acme", id)).toMatchObject({ visibility: "private", members: ["mia"] });
 });
+
+test("the removal of an invited member does not return a private session to its removed creator", async () => {
+  const { storage } = await openTestStorage();
+  const registry = { kind: "registry", tenantId: "acme" } as const;
+  const { id } = await registerSession(storage);
+  await storage.transact(registry, [updateSession(id, { visibility: "private", members: ["bob", "mia"] }, 2)]);
+  const readers = new FormerReaders(storage, { statementsFor: async () => [] });
+  for (const userId of ["ada", "bob"]) await storage.transact(registry, await readers.exclude("acme", [userId], BY_GATEWAY));
+  const visible = await Promise.all(["ada", "bob", "mia"].map((userId) => readers.privateSessionsOf("acme", userId)));
+  expect(visible).toEqual([[], [], [id]]);
+});
